@@ -106,4 +106,4 @@ def test_a_tally_sheet_on_its_side_on_trial(tmp_path: Path) -> None:
         ["无效", 0],
     ]
     a_workbook(tmp_path / "票.xlsx", {"党委委员": rows})
-    assert codes(tally("count", "票.xlsx", "--seats", 3, cwd=tmp_path)) == ["T319"]
+    assert codes(tally("count", "票.xlsx", "--seats", 3, cwd=tmp_path)) == ["T353"]

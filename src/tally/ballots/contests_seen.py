@@ -21,6 +21,7 @@ from tally.domain.problem import Problem, error, place
 from tally.domain.regex import regex
 from tally.names.normalise import name_key
 from tally.names.titles import is_likely_name
+from tally.names.variants import as_simplified
 from tally.rules.book import RuleBook
 from tally.rules.candidate_surplus import verify_margin
 
@@ -172,6 +173,16 @@ def two_spellings(parts: Sequence[PartSeen]) -> Iterator[Problem]:
     tables = (part for part in parts if part.layout in ("matrix", "side-by-side", "stacked", "three-columns"))
     headed = {frozenset(map(name_key, part.candidates)): part for part in tables}
     for (first, one), (second, other) in combinations([*headed.items()][:_MOST_LISTS], 2):
+        if (
+            len(first) == len(second)
+            and len(first - second) > 1
+            and {*map(as_simplified, first)} == {*map(as_simplified, second)}
+        ):
+            found = say(
+                "几张表的姓名有的用繁体字，有的用简体字：{names}",
+                names=tuple(sorted(sorted(first ^ second), key=as_simplified)[:4]),
+            )
+            yield error("T333", f"{one.place}、{other.place}", found, say("对照选票，改正写错的那个表头；不要另加一列"))
         if len(first - second) == len(second - first) == 1 and len(first) > 3 and _is_same_vote(one, other):
             (mine,), (theirs,) = first - second, second - first
             found = say("几张表的表头只差一个姓名：有的写“{one}”，有的写“{two}”", one=mine, two=theirs)

@@ -53,6 +53,8 @@ def doubtful_signs(
             problems += _noughts_and_crosses(
                 grid, rows, both[0], cells(legend.oppose), ones, same=drawn in legend.oppose
             )
+    if len(codes := [own for own, drawn in legend.typed if own.isdecimal() and drawn in legend.oppose]) > 1:
+        problems += _two_codes(grid, codes[:2], *(cells((own,)) for own in codes[:2]))
     if method.foreign_marks == "read" and "√" not in legend.meanings and len(ticks := cells(("√",))):
         problems += _among_ticks(grid, rows, ticks, cells(legend.approve))
     if legend.empty is Mark.APPROVE and not problems:
@@ -78,6 +80,8 @@ def doubtful_signs(
             "票上就是这样画的，核对 legend 是不是照大会通过的选举办法抄的",
             signs=ink,
         )
+        if legend.empty is Mark.APPROVE and len(gaps := cells(("",))) and gaps[:, mostly].any():
+            remedy = say("{remedy}。改正时，先在这些票空着的格照票面写“弃权”，再删符号", remedy=remedy)
         problems.append(warning("T510", grid.place(), found, remedy))
     elif legend.empty is Mark.APPROVE and ink and seats < len(columns) and len(inked := cells(ink)):
         crossed = cells(legend.oppose)
@@ -94,12 +98,15 @@ def doubtful_signs(
     left = (2 * empty > len(columns)) & (empty < len(columns)) & (2 * chosen < seats)
     if legend.empty is not Mark.APPROVE and (count := often(left)) >= _MANY:
         found = say("有{count}张票一多半候选人没有符号：按现在的画法是弃权，票上空白的很可能是赞成", count=count)
+        # The typist's first and last ballots may have too many crosses to be among those that were noticed.
+        stretch = np.cumsum(np.broadcast_to(chosen, len(rows)) > 0)
+        theirs = rows[left | (np.isin(stretch, stretch[left]) & (chosen == 0) & (empty < len(columns)))]
         remedy = say(
             "对照选票：录入员省去了 {sign} 的，先在弃权的格写“弃权”，再选中 {cells}，"
             "把空格全部替换为 {sign}（Ctrl+H）；"
             "票上就是空白的，核对 legend 是不是照大会通过的选举办法抄的",
             sign=legend.approve[0],
-            cells=f"{grid.address(int(rows[left][0]), min(columns))}:{grid.address(int(rows[left][-1]), max(columns))}",
+            cells=f"{grid.address(int(theirs[0]), min(columns))}:{grid.address(int(theirs[-1]), max(columns))}",
         )
         problems.append(warning("T875", grid.place(), found, remedy))
     asked = holding([code for code in used if grid.texts[code].strip() == "?"])  # ？ is what people write
@@ -128,6 +135,12 @@ def _of_one_meaning(grid: Grid, own: str, drawn: str, count: int) -> Problem:
         drawn=drawn,
     )
     return warning("T874", grid.place(), found, remedy)
+
+
+def _two_codes(grid: Grid, codes: Sequence[str], one: Cells, other: Cells) -> list[Problem]:
+    """Ask of ballots with two figures that both oppose: one of them does so only in another typist's sheet."""
+    count = int(np.count_nonzero(one.any(axis=0) & other.any(axis=0))) if len(one) and len(other) else 0
+    return [_of_one_meaning(grid, codes[0], codes[1], count)] if count else []
 
 
 def _drawn_by_electors(

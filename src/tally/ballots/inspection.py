@@ -15,7 +15,6 @@ import numpy as np
 
 from tally.ballots.ballot_file import accompanies, no_such_sheet, read_ballot_file
 from tally.ballots.ballot_sheet import setting_of
-from tally.ballots.by_hand.across import as_a_tally_sheet
 from tally.ballots.column_grid import as_grid
 from tally.ballots.diagnosis.first_cause import traced
 from tally.ballots.diagnosis.shared_rows import of_its_contest
@@ -231,7 +230,6 @@ def _part(part: Part, setting: Setting, *, guessed: bool) -> PartSeen:
     read = read_matrix(part.grid, part.contest, method, setting.name, guessed=guessed)
     problems = (*part.problems, *read.problems)
     if read.batch is None:
-        problems = (*as_a_tally_sheet(part.grid, part.contest),) or problems
         return PartSeen(office, layout, profile, guessed, (), None, {}, problems)
     problems += (*unprovided(read.batch.write_ins, read.batch.marks, read.batch.void, part.contest, method),)
     columns = _columns(read.batch, part.grid, part.contest)

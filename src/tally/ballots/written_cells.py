@@ -180,7 +180,8 @@ def read_write_ins(
             if len(problems) > LISTED_AT_MOST:
                 break
             ruled_off = sign == written and no_name(written) is not None  # one stroke through both cells
-            if sign and mark is None and sign_column is not None and not ruled_off:
+            exchanged = mark is None and fold(written) in FAMILIES and is_likely_name(sign)
+            if sign and mark is None and sign_column is not None and not (ruled_off or exchanged):
                 unread.append((row, sign_column, sign))
             elif problem := _bad_name(grid, row, name_column, written, contest):
                 problems.append(problem)

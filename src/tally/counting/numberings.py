@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
-from itertools import chain
+from itertools import chain, pairwise
 
 import numpy as np
 
@@ -44,6 +44,24 @@ def numberings(parts: Sequence[Numbers]) -> list[list[int]]:
         else:
             found.append([at])
     return sorted([*found, *([at] for at in range(len(parts)) if at not in spans)])
+
+
+def with_the_unnumbered(piles: Sequence[tuple[Numbers, int]]) -> list[Numbers]:
+    """Return the numbers of piles of so many ballots; one that has none, a tally sheet, gets a gap of just its size.
+
+    >>> with_the_unnumbered([(Numbers(), 15), (Numbers.of(np.arange(16, 30)), 14)])[0].size
+    15
+    """
+    parts = [numbers for numbers, _ in piles]
+    if all(part.size for part in parts) or sum(part.size for part in parts) > FEW:
+        return parts
+    runs = sorted(run for part in of_every_ballot(parts) for run in zip(*part.runs, strict=True))
+    free = {
+        start - stop: np.arange(stop, start)
+        for (_, stop), (start, _) in pairwise([(0, 1), *runs])
+        if 0 < start - stop < FEW
+    }
+    return [Numbers.of(free.pop(size)) if size in free and not part.size else part for part, size in piles]
 
 
 def of_every_ballot(parts: Sequence[Numbers]) -> Sequence[Numbers]:

@@ -58,7 +58,7 @@ def _is_behind_two_gaps(matched: Matched) -> bool:
 
 def ruled_by_the_first(matched: Matched, rulings: Iterable[Ruling]) -> Iterator[Problem]:
     """Warn of rulings on a 票号 that each typist gave to another heap, or has in another team's file (T613)."""
-    heaped = any(row and row.times > 1 for pair in matched.pairs for row in pair)
+    heaped = matched.by is Pairing.HEAPS or any(row and row.times > 1 for pair in matched.pairs for row in pair)
     for ruling in (one for one in rulings if one.contest == matched.contest.id):
         number = number_key(ruling.ballot.partition("/")[0])
         ruled = [

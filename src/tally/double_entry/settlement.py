@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections.abc import Container, Iterable, Mapping, Sequence
 from dataclasses import field, replace
 
+import numpy as np
+
 from tally.ballots.ballot_columns import (
     NUMBER_HEADING,
     REMARK_HEADING,
@@ -36,7 +38,7 @@ from tally.double_entry.settlement_sheet import (
     SHEET,
     settlements,
 )
-from tally.double_entry.standing import numbered, numbers_changed, standing
+from tally.double_entry.standing import numbered, numbers_changed, ruled_before_settling, standing
 from tally.double_entry.team_entry import TEAM, MatchedTeams, team_fingerprint, team_rows
 from tally.sheets.grid import grid_of_rows
 from tally.sheets.table import Table
@@ -78,6 +80,7 @@ def settle(election: Election, compared: Comparison, table: Table) -> tuple[tupl
         problems += elects_as_neither(one.contest, one.batch, compared.entries, election) if one.batch else ()
     for pile in (pile for pile in compared.matched if isinstance(pile, Matched)):
         problems += (*numbers_changed(pile, settled, ruled.rulings), *ruled_by_the_first(pile, ruled.rulings))
+        problems += ruled_before_settling(pile, settled, ruled.rulings)
         problems += like_neither(pile.contest, pile.differences, settled, election.method)
         problems += all_for_one(pile.contest, pile.differences, settled, compared.entries, election)
     own = {table.file for table in compared.entries[0].sheets}
@@ -107,11 +110,13 @@ def _agreed(matched: Matched, settled: Mapping[int, str], election: Election, pr
     people = [who.key for who in _as_typed(contest, orders)]
     columns = (NUMBER_HEADING, *people, *columns_of(contest, positions, typed)[len(people) :], REMARK_HEADING)
     stand, anew = numbered(matched, settled), tuple[Typed, ...]()
+    of_the_second = {(found.column, found.b) for found in matched.differences if found.column in people}
     rows = [
         _no_longer_blank(
             tuple(overrides.get(column, _text(ballot, column, election)) for column in columns), columns, contest
         )
-        for ballot, overrides in stand
+        for ballot, settled_on in stand
+        for overrides in [_in_one_hand(ballot, settled_on, of_the_second, election)]
     ]
     if not are_one_set([row[0] for row in rows]):
         anew = tuple(replace(ballot, number=own.get(NUMBER_HEADING, ballot.number)) for ballot, own in stand)
@@ -120,6 +125,18 @@ def _agreed(matched: Matched, settled: Mapping[int, str], election: Election, pr
         problems.append(said)
     agreed = agreed_ballots(contest, (tuple(heading(column, contest) for column in columns), *rows), election, problems)
     return agreed and replace(agreed, anew=anew)
+
+
+def _in_one_hand(
+    ballot: Typed, overrides: Mapping[str, str], theirs: Container[tuple[str, str]], election: Election
+) -> dict[str, str]:
+    """Return settled cells with the other typist's signs as this one writes them: a 0 among ○ is asked about."""
+    found, method = dict(overrides), election.method
+    for column, text in (cell for cell in overrides.items() if cell in theirs):
+        if (mark := read_mark(text, method.legend, method.foreign_marks)) in (Mark.APPROVE, Mark.OPPOSE):
+            for who, at in np.argwhere(ballot.batch.marks == mark)[:1].tolist():
+                found[column] = _text(replace(ballot, at=at), ballot.columns[who], election)
+    return found
 
 
 def numbered_through(agreed: Agreed, election: Election) -> Agreed:

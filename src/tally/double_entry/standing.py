@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import TypeVar
 
 from tally.ballots.ballot_columns import NUMBER_HEADING, REMARK_HEADING
 from tally.ballots.ballot_numbers import in_short, number_key
+from tally.ballots.headings import WRITE_IN
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.ruling import Ruling, names_pile
@@ -94,3 +95,15 @@ def numbers_changed(matched: Matched, settled: Mapping[int, str], rulings: Seque
             if any(row.pile for row in matched.typed):
                 found = say("{found}（指各组的票号并成一套以前）", found=found)
             yield warning("T613", ruling.place, found, look)
+
+
+def ruled_before_settling(matched: Matched, settled: Mapping[int, str], rulings: Iterable[Ruling]) -> Iterator[Problem]:
+    """Warn of rulings on a box for names that holds another name now than the first typist had there (T613)."""
+    for ruling in (one for one in rulings if one.contest == matched.contest.id and one.position):
+        for row, now in standing(matched.pairs, matched.differences, settled):
+            column = f"{WRITE_IN}{ruling.position}"
+            if row.key[1] == number_key(ruling.ballot) and column in now and row.text(column) not in ("", now[column]):
+                found = say(
+                    "裁定的这一格，甲录的是“{typed}”，核定以后是“{now}”", typed=row.text(column), now=now[column]
+                )
+                yield warning("T613", ruling.place, found, say("对照选票，核对裁定的是第几个另选的人"))

@@ -14,6 +14,7 @@ from tally.ballots.other_team import teams_named
 from tally.ballots.versions import added_though_retyped
 from tally.counting.canvass import Canvass
 from tally.counting.missing import seemingly_missing
+from tally.counting.numberings import with_the_unnumbered
 from tally.counting.strangers import in_letters, nobodys, strangers, surnames_alone
 from tally.domain.election import Election
 from tally.domain.message import say
@@ -74,7 +75,9 @@ def second_thoughts(
 
         problems += counted_before(canvass, record)
         problems += on_other_terms(canvass, {one.found.values.get("name") for one in problems if one.code == "T279"})
-    numbers = [[pile.numbers for pile in result.piles] for result in canvass.results]
+    numbers = [
+        with_the_unnumbered([(one.numbers, one.count.ballots) for one in result.piles]) for result in canvass.results
+    ]
     if trial or not any(contest.issued or contest.collected for contest in election.contests):
         piles = [pile for result in canvass.results for pile in result.piles]
         sheets = [pile.name.partition(" › ")[2] for pile in piles]

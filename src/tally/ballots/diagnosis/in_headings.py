@@ -9,9 +9,10 @@ from itertools import chain
 
 import numpy as np
 
+from tally.ballots.headings import folded
 from tally.ballots.layouts.exceptions import REST
 from tally.ballots.layouts.layout import WITHIN, hits, keys_of, kind_of, named_contest, rows_naming, stands
-from tally.ballots.layouts.long import headings_of
+from tally.ballots.layouts.long import SIGNS, headings_of
 from tally.ballots.layouts.office_titles import office_in, offices_by_row
 from tally.ballots.layouts.three_headings import heading_lines
 from tally.ballots.next_table import tables_abreast
@@ -35,11 +36,12 @@ def table_misread(sheet: Grid, contests: Sequence[Contest], problems: Sequence[P
         of_several_contests(sheet),
         _in_sections(sheet),
         _under_each_name(sheet, contests) if codes & {"T334", "T858"} else (),
+        _numbers_called_otherwise(sheet) if "T332" in codes else (),
         _a_row_a_mark(sheet, contests) if codes & {"T332", "T334", "T344"} else (),
         _tables_abreast(sheet, contests) if codes & {"T332", "T685"} else (),
         _one_below_another(sheet, contests) if codes & {"T330", "T361"} else (),
         _rest_of_both(sheet) if "T343" in codes and len(named_in(sheet, contests)) > 1 else (),
-        _named_after_another(sheet, contests) if codes & {"T330", "T333", "T367"} else (),
+        _named_after_another(sheet, contests) if codes & {"T330", "T333", "T362", "T367"} else (),
         chain(_moved_aside(sheet), _uneven_answers(sheet, contests)) if "T334" in codes else (),
     )
     return next(found, None)
@@ -118,6 +120,15 @@ def _one_below_another(sheet: Grid, contests: Sequence[Contest]) -> Iterator[Pro
     if len({*heads.values()}) > 1:
         found = say("几种选票上下排在一张表里，分不清各到哪一行为止")
         yield error("T895", sheet.place(max(heads)), found, say("每种选票各用一张工作表，以所选职务为名"))
+
+
+def _numbers_called_otherwise(sheet: Grid) -> Iterator[Problem]:
+    """Refuse 第几张 | 候选人 | 符号 (T330): read on its side, it has every candidate again and again."""
+    for row in sheet.rows_with(lambda text: folded(text) in SIGNS, WITHIN, digits=False)[:1]:
+        kinds = [*map(kind_of, sheet.row_texts(row))]
+        if "person" in kinds[1:] and "number" not in kinds and sheet.text(row + 1, 0) == sheet.text(row + 2, 0) == "1":
+            found = say("这张表一个符号一行，却没有“票号”一列")
+            yield error("T330", sheet.place(row, 0), found, say("这一列是第几张票的，表头改为“票号”"))
 
 
 def _rest_of_both(sheet: Grid) -> Iterator[Problem]:

@@ -154,8 +154,8 @@ def _of_table(grid: Grid) -> tuple[Contest, ...]:
     if listed := _under_answers(grid):
         return contest_of(grid.sheet or grid.file, listed, exported=True)
     refuse(_with_their_posts(grid))
-    if over_votes := _over_their_votes(grid):
-        return sole_contest(grid, over_votes)
+    if _has_votes_across(grid):
+        return ()
     across = people_across(grid)
     if sum(not any(map(str.isdecimal, text)) for text in across) > MOST_PEOPLE:
         found = say("表头有{count}列，多得不像候选人", count=len(across))
@@ -165,7 +165,7 @@ def _of_table(grid: Grid) -> tuple[Contest, ...]:
     headed = {kind_of(text) for text in grid.column_texts(0)[:WITHIN]}
     numbers = all(text.strip().isdecimal() for text in across) and not all(text.strip().isdecimal() for text in down)
     numbers |= are_figures(across) and 2 * sum(map(is_a_name, down)) > len(down)  # 6补 is a 票号 too
-    cornered = "number" in headed and all(map(is_likely_name, down))
+    cornered = "number" in headed and all(map(is_a_name, down))
     if numbers and down and (cornered or len(down) <= len(across) + 1):  # a ballot numbered 1 looks like a sign
         return _labelled(grid, filter(may_be_person, down))
     counted = are_figures(down) and not are_figures(across)  # 序号 or times down the side, whatever they are called
@@ -180,13 +180,13 @@ def _of_table(grid: Grid) -> tuple[Contest, ...]:
     return _labelled(grid, down if down and lies else across)
 
 
-def _over_their_votes(grid: Grid) -> list[str]:
-    """Return the people of a tally sheet that lies on its side: their 1 and 0 abstentions would pass for signs."""
+def _has_votes_across(grid: Grid) -> bool:
+    """Whether a tally sheet lies on its side: its 1 and 0 abstentions would pass for signs."""
     for row in range(min(grid.rows, _TITLES)):
         if [kind_of(grid.text(row + down, 0)) for down in (1, 2)] == ["approve", "oppose"] and grid.rows <= WITHIN:
             people = [text for at, text in enumerate(grid.row_texts(row)) if grid.text(row + 1, at).isdecimal()]
-            return people if 2 * sum(map(is_a_name, people)) > len(people) else []
-    return []
+            return 2 * sum(map(is_a_name, people)) > len(people)
+    return False
 
 
 def _with_their_posts(grid: Grid) -> Iterator[Problem]:

@@ -148,5 +148,5 @@ def is_option(grid: Grid, row: int, column: int, questions: Sequence[Question]) 
 def nobodys(grid: Grid, row: int, column: int) -> Problem:
     """Return the problem of an option that was chosen and is no candidate (T331)."""
     found = say("有人选了“{heading}”，这一项却不是候选人", heading=grid.text(row, column).strip()[:30])
-    remedy = say("是候选人的，补进候选人名单；下面写的是另选的人的，表头改为“另选他人1”")
+    remedy = say("姓名写错的，改正；是候选人的，补进候选人名单；下面写的是另选的人的，表头改为“另选他人1”")
     return error("T331", grid.place(row, column), found, with_void(remedy, grid.text(row, column)))

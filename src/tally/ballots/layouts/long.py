@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 
 import numpy as np
 
@@ -123,6 +124,7 @@ def _part(grid: Grid, contest: Contest, rows: np.ndarray, row: int, places: dict
     number, person, sign = (places[kind] for kind in NEEDED)
     first: dict[int | str, int] = {}  # a 票号 as it is compared → its ballot
     order: list[int] = []
+    misspelt: set[str] = set()  # where the ballots with such a name begin
     cells: dict[tuple[int, str], int] = {}
     beside: dict[str, dict[int, int]] = {
         kind: {} for kind in _BESIDE if kind in places
@@ -146,15 +148,16 @@ def _part(grid: Grid, contest: Contest, rows: np.ndarray, row: int, places: dict
         heading = _heading(name, keys, contest)
         if heading is None:
             problems.append(_stranger(grid, line, person, contest))
+            misspelt.add(grid.place(order[first[key]], number))
             continue
         if (first[key], heading) in cells:
             problems.append(_twice(grid, line, person, cells[first[key], heading]))
             continue
         cells[first[key], heading] = line
     marks = [line for (_, heading), line in cells.items() if not (heading.startswith(WRITE_IN) or kind_of(heading))]
-    problems += _missing(grid, contest, places, order, cells, method) or strayed(
-        grid, rows[np.isin(rows, marks)], number
-    )
+    missing = _missing(grid, contest, places, order, cells, method)
+    problems += (replace(one, follows=one.place in misspelt) for one in missing)
+    problems += () if missing else strayed(grid, rows[np.isin(rows, marks)], number)
     listed = next((at for at, text in enumerate(grid.row_texts(row)) if folded(text) in _PLACE_IN_THE_LIST), None)
     problems += (*misnumbered(grid, rows, [person], keys, listed), *_undrawn(grid, contest, sign, cells, method))
     matrix = Matrix(grid, np.array(order, dtype=np.int64), row)

@@ -101,7 +101,7 @@ def names(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Par
     crossed = crossed_out_instead(grid, row, columns, contest, setting.method.legend)
     if not errors_among(crossed) and (qualified := (*qualified_lists(grid, row, columns),)):
         return [Part(contest, "names", problems=(*problems, *qualified))]
-    problems += crossed
+    problems += (*crossed, *_headed_alike(grid, row, columns))
     undrawn = APPROVE not in columns.values() and not any(setting.method.legend.approve)
     everybody = {*columns.values()} == {APPROVE, OPPOSE} and setting.method.legend.empty is Mark.ABSTAIN
     lists = Lists(
@@ -111,6 +111,14 @@ def names(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Par
     if any(one.code == "T334" for one in problems):  # those approved of may be the names without a heading
         part = replace(part, problems=tuple(replace(one, follows=one.code == "T330") for one in part.problems))
     return [part.saying(*problems)]
+
+
+def _headed_alike(grid: Grid, row: int, columns: Mapping[int, str]) -> Iterator[Problem]:
+    """Warn of just two columns under one heading, the first with whole lists (T332): the other may have lost its 不."""
+    first, last = min(columns), max(columns)
+    if len(columns) == 2 and grid.text(row, first) == grid.text(row, last) and "、" in grid.text(row + 1, first):
+        found = say("“{heading}”一列出现两次", heading=grid.text(row, last).strip())
+        yield warning("T332", grid.place(row, last), found, say("两列的姓名已加在一起；有一列不是这个意思的，改正表头"))
 
 
 def spread(grid: Grid, lists: Lists) -> Part:

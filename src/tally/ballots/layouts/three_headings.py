@@ -67,7 +67,8 @@ def _in_one_row(grid: Grid) -> Lines | None:
         answers: dict[str, set[str]] = {}
         for name, kind in found:
             answers.setdefault(name, set()).add(kind)
-        if all({"approve", "oppose"} <= kinds for name, kinds in answers.items() if name):
+        whole = [{"approve", "oppose"} <= kinds for name, kinds in answers.items() if name]
+        if 2 * sum(whole) > len(whole):  # the others are mistyped, which is said at their cells
             return Lines(row, row, [name for name, _ in found], [kind for _, kind in found])
     return None
 

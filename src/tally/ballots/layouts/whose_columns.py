@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import pairwise
 
-from tally.ballots.ballot_columns import BALLOT_COLUMNS, with_void
-from tally.ballots.headings import COUNTING, VERDICTS, folded, unheaded
+from tally.ballots.ballot_columns import BALLOT_COLUMNS, with_times, with_void
+from tally.ballots.headings import BOOKKEEPING, COUNTING, NEVER_READ, VERDICTS, folded, unheaded
 from tally.ballots.layouts.layout import (
     is_of,
     kind_of,
@@ -15,7 +15,7 @@ from tally.ballots.remarks import names_contest
 from tally.domain.election import Contest
 from tally.domain.legend import fold
 from tally.domain.message import say
-from tally.domain.problem import Problem, error
+from tally.domain.problem import Problem, error, warning
 from tally.domain.regex import regex
 from tally.names.normalise import normalise
 from tally.names.titles import is_likely_name
@@ -167,6 +167,17 @@ def before_all(grid: Grid, row: int, columns: Iterable[int]) -> Iterator[Problem
             found = say("分不清这一列是哪一种选票的：{text}", text=heading[:20])
             remedy = say("每种选票各用一张工作表，以所选职务为名")
             yield error("T331", grid.place(row, column), found, with_void(remedy, heading))
+        elif _are_sizes(heading, cells):
+            found = say("这一列没有读，里面的数像是同样的票有几张")
+            yield warning("T331", grid.place(row, column), found, with_times(say("不是的，不用改"), cells))
+
+
+def _are_sizes(heading: str, cells: Sequence[str]) -> bool:
+    """Whether an unknown column has small figures that rise and fall, as those of rows and teams do not."""
+    figures = [int(text) for text in cells if text.isdecimal() and len(text) < 4]
+    known = kind_of(heading) or folded(heading) in BOOKKEEPING | NEVER_READ | VERDICTS
+    falls = sum(after < one for one, after in pairwise(figures))
+    return not known and len(figures) == len(cells) > len({*figures}) and min(figures) == 1 and 5 * falls >= len(cells)
 
 
 def times_between(grid: Grid, row: int, contests: Sequence[Contest], times: int) -> Iterator[Problem]:

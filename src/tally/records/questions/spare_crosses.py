@@ -1,4 +1,4 @@
-"""A count with more opposed than the margin asks for (多出的不赞成).
+"""A count with more opposed than the margin asks for (多出的不赞成), and a pile with none.
 
 Whoever writes a name in opposes one more candidate. Every candidate's line has its sum to prove it, the line of a name
 written in has none: if it is left out or miscopied, these crosses are all that remains of it. So they are of names
@@ -42,4 +42,20 @@ def spare_crosses(result: ContestResult) -> Iterator[Message]:
             "要是另选他人漏抄、少抄了，当选的就不同。",
             office=contest.office,
             count=spare,
+        )
+
+
+def crosses_left_out(result: ContestResult) -> Iterator[Message]:
+    """Yield a sentence where one pile has only abstentions for what the others have as opposed. It elects nobody else,
+    but both figures are read aloud."""
+    figures = [
+        (pile.name, sum(who.oppose for who in pile.count.candidates), sum(who.abstain for who in pile.count.candidates))
+        for pile in result.piles
+    ]
+    opposed, abstained = sum(one for _, one, _ in figures), sum(empty for _, one, empty in figures if one)
+    bare = tuple(name for name, one, empty in figures if not one and empty >= _MANY)
+    if bare and opposed >= max(_MANY, 2 * abstained):
+        yield say(
+            "{piles} 里没有一个不赞成，别的几摞却多是不赞成、少有弃权：要是只录了赞成，宣读的不赞成、弃权票数就不对。",
+            piles=bare[:3],
         )

@@ -10,7 +10,7 @@ from tally.ballots.ballot_numbers import in_short
 from tally.counting.canvass import Canvass, ContestResult
 from tally.counting.slips.why_withheld import Why
 from tally.domain.message import say
-from tally.domain.problem import Problem, warning
+from tally.domain.problem import Problem, place, warning
 from tally.records.questions.at_stake import Votes, concerned, decided_by, is_told, votes_of
 from tally.records.questions.withholding import at_most, hanging_on, withholding
 from tally.rules.candidate_surplus import has_withdrawn
@@ -181,9 +181,8 @@ def _approvals_left_out(canvass: Canvass, result: ContestResult) -> bool:
     unread = {pile.name for pile in result.piles if sum(who.unclear - who.approve for who in pile.count.candidates) > 0}
     told = (one.place for one in canvass.remarks if one.code == "T875" or (one.code == "T681" and one.place in unread))
     inked = {one.place: one.found.values.get("count") for one in canvass.remarks if one.code == "T510"}
-    return {pile.name for pile in result.piles if 2 * int(str(inked.get(pile.name) or 0)) <= pile.count.ballots} <= {
-        *told
-    }
+    rest = {pile.name for pile in result.piles if 2 * int(str(inked.get(pile.name) or 0)) <= pile.count.ballots}
+    return rest <= {name for where in told for name in (where, place(where, result.contest.office))}
 
 
 def seats_unused(canvass: Canvass) -> Iterator[Problem]:

@@ -25,9 +25,7 @@ def lists(people: Sequence[str], first: int = 1) -> Rows:
     return [["票号", "赞成的候选人"], *([first + at, "、".join(chance.sample(people, 3))] for at in range(20))]
 
 
-@pytest.mark.parametrize(
-    ("one", "other"), [("白露", "白　露"), ("白露", "白露（女）"), ("白露（女）", "白露（女，回族）")]
-)
+@pytest.mark.parametrize(("one", "other"), [("白露", "白　露"), ("白露", "白露（女）")])
 def test_one_person_spelt_in_two_ways(one: str, other: str, tmp_path: Path) -> None:
     a_workbook(tmp_path / "一组.xlsx", {"党委委员": lists((*PARTY[:3], one))})
     a_workbook(tmp_path / "二组.xlsx", {"党委委员": lists((*PARTY[:3], other), 21)})
@@ -38,7 +36,7 @@ def test_one_person_spelt_in_two_ways(one: str, other: str, tmp_path: Path) -> N
 
 
 def test_namesakes_who_never_share_a_ballot(tmp_path: Path) -> None:
-    rows = [*lists((*PARTY[:3], "白露（女）")), *lists((*PARTY[:3], "白露（回族）"), 21)[1:]]
+    rows = [*lists((*PARTY[:3], "白露（女）")), *lists((*PARTY[:3], "白露（女，回族）"), 21)[1:]]
     a_workbook(tmp_path / "票.xlsx", {"党委委员": rows})
     assert "票就分开了" in tally("count", "票.xlsx", "--seats", 3, cwd=tmp_path).err
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 import os
 from pathlib import Path
 
@@ -38,8 +37,7 @@ def test_corrected_after_the_next_vote_was_prepared(before: str, line: str, said
     assert (run.status, said in run.err, bool({"T279", "T857"} & {*codes(run)})) == (3, True, bool(said))
 
 
-@pytest.mark.parametrize(("left", "status"), [(2, 0), (1, 1)])
-def test_one_of_the_tied_withdraws(left: int, status: int, tmp_path: Path) -> None:
+def test_one_of_the_tied_withdraws(tmp_path: Path) -> None:
     names = (*NAMES, "戊五")
     ballots = ["○○○××", "○○×○×", "○○××○", "○×○○×", "×○○×○", "○××○○", "×○○○×", "○×○×○", "×○×○○"]
     a_workbook(
@@ -47,12 +45,12 @@ def test_one_of_the_tied_withdraws(left: int, status: int, tmp_path: Path) -> No
     )
     tally("count", "票.xlsx", cwd=tmp_path)
     tally("next", cwd=tmp_path)
-    revote, standing = tmp_path / "next/revote", names[2 : 2 + left]
-    edit_settings(revote, ("writein_boxes", f"withdrawn = {json.dumps(names[2 + left :])}\nwritein_boxes"))
-    a_workbook(revote / "candidates.xlsx", {"党委委员": [[name] for name in ("姓名", *standing)]})
-    a_workbook(revote / "ballots.xlsx", {"党委委员": ballot_rows(["○×"[:left]] * 9, ["票号", *standing])})
-    run = tally("count", "ballots.xlsx", cwd=revote)
-    assert (run.status, "请示上级" in run.err) == (status, bool(status))
+    revote = tmp_path / "next/revote"
+    edit_settings(revote, ("writein_boxes", 'withdrawn = ["戊五"]\nineligible = ["戊五"]\nwritein_boxes'))
+    a_workbook(revote / "ballots.xlsx", {"党委委员": ballot_rows([("○", "×", "弃权")] * 9, ["票号", *names[2:]])})
+    assert tally("count", "ballots.xlsx", cwd=revote).status == 0
+    a_workbook(revote / "candidates.xlsx", {"党委委员": [[name] for name in ("姓名", *NAMES[2:])]})
+    assert "退出的人仍留在名单里" in tally("count", "ballots.xlsx", cwd=revote).err
 
 
 @pytest.mark.parametrize(

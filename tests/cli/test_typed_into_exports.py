@@ -35,14 +35,15 @@ def exported(folder: Path, rows: Rows, *more: str, present: int = 10, profile: s
     return tally("count", "票.xlsx", cwd=folder)
 
 
-@pytest.mark.parametrize("usual", ["", "否", "有效"])
+@pytest.mark.parametrize("usual", ["", "否", "有效", "无", "no"])
 def test_a_void_ballot_in_an_export(usual: str, tmp_path: Path) -> None:
     assert codes(exported(tmp_path, [*([*row, usual] for row in ONES[:9]), [*ONES[9], "有记号"]], "整票无效")) == []
     assert approvals(tmp_path) == [9, 9, 6, 3]
 
 
 @pytest.mark.parametrize(
-    ("heading", "usual", "odd"), [("是否有效", "是", "否"), ("另选人姓名", "", "钱夏至"), ("钱夏至", 0, 1)]
+    ("heading", "usual", "odd"),
+    [("是否有效", "是", "否"), ("是否无效", "", "是"), ("另选人姓名", "", "钱夏至"), ("钱夏至", 0, 1)],
 )
 def test_a_column_that_the_profile_does_not_know(heading: str, usual: object, odd: object, tmp_path: Path) -> None:
     rows = [[*row, usual] for row in ONES]
@@ -115,3 +116,7 @@ def test_names_typed_beside_the_ones(tmp_path: Path) -> None:
     )
     a_workbook(tmp_path / "票.xlsx", {"党委委员": [HEADER, *ONES[:9], [*ONES[9], "钱夏至", "○"]]})
     assert tally("count", "票.xlsx", "--json", cwd=tmp_path).json["contests"][0]["write_ins"][0]["approve"] == 1
+
+
+def test_the_empty_columns_of_an_entry_workbook(tmp_path: Path) -> None:
+    assert codes(exported(tmp_path, ONES, *HEADER[5:])) == []

@@ -119,11 +119,7 @@ def _told_apart(parts: Sequence[tuple[str, PartSeen]]) -> list[PartSeen]:
     first = {part.office: part for _, part in reversed(parts)}
     unlike = (part for _, part in parts if not _mostly_the_same(part.candidates, first[part.office].candidates))
     # A short list of names need not name everybody.
-    others = (
-        part
-        for part in unlike
-        if part.layout != "names" or not _mostly_among(part.candidates, first[part.office].candidates)
-    )
+    others = (part for part in unlike if part.layout != "names" or not _mostly_among(part, first[part.office]))
     twice = {part.office for part in others if _is_of_a_team(part)}
     paths = {file: PurePath(file) for file, part in parts if part.office in twice}
     by_stem = len({path.stem for path in paths.values()}) > 1
@@ -240,10 +236,11 @@ def _mostly_the_same(people: Collection[str], others: Collection[str]) -> bool:
     return 2 * len(mine & theirs) > len(mine | theirs)
 
 
-def _mostly_among(people: Collection[str], others: Collection[str]) -> bool:
-    """Whether half of the shorter list is in the longer. Somebody may stand for both committees."""
-    mine, theirs = ({*map(name_key, some)} for some in (people, others))
-    return 2 * len(mine & theirs) >= min(len(mine), len(theirs))
+def _mostly_among(one: PartSeen, other: PartSeen) -> bool:
+    """Whether half of the shorter list is in the longer: somebody may stand for both committees. Lists of exceptions
+    name few, so there one is enough."""
+    mine, theirs = ({*map(name_key, part.candidates)} for part in (one, other))
+    return 2 * len(mine & theirs) >= (1 if one.by_exception or other.by_exception else min(len(mine), len(theirs)))
 
 
 def _is_of_a_team(part: PartSeen) -> bool:
@@ -261,7 +258,5 @@ def _office(part: PartSeen, found: Mapping[str, Collection[PartSeen]]) -> str:
     if _is_of_a_team(part):
         alike = (office for office, (first, *_) in found.items() if _mostly_the_same(people, first.candidates))
         return next(alike, part.office)
-    same = (
-        office for office, parts in found.items() if any(_mostly_among(people, other.candidates) for other in parts)
-    )
+    same = (office for office, parts in found.items() if any(_mostly_among(part, other) for other in parts))
     return next(same, PurePath(part.office).stem)

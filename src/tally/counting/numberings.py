@@ -72,7 +72,8 @@ def of_every_ballot(parts: Sequence[Numbers]) -> Sequence[Numbers]:
     >>> [of_every_ballot([replace(Numbers.of(np.array([1, last])), heaps=(("1", 3),))])[0].size for last in (4, 2)]
     [4, 2]
     """
-    if not any(part.heaps for part in parts) or len(parts) > _MOST_PILES:
+    heaped = sum(size for part in parts for _, size in part.heaps)
+    if not heaped or heaped + sum(part.size for part in parts) > FEW or len(parts) > _MOST_PILES:
         return parts
     onwards = [_spread(part, onwards=True) for part in parts]
     firsts = ((key, size) for part in parts for text, size in part.heaps if isinstance(key := number_key(text), int))
@@ -83,7 +84,7 @@ def of_every_ballot(parts: Sequence[Numbers]) -> Sequence[Numbers]:
 
 
 def _spread(part: Numbers, *, onwards: bool) -> Numbers:
-    if not part.heaps or part.size + sum(size for _, size in part.heaps) > FEW:
+    if not part.heaps:
         return part
     sizes = {str(number_key(text)): size for text, size in part.heaps}
     hyphens = [text for text in part.texts if re.fullmatch(r"\d+-\d+", text)]

@@ -7,7 +7,6 @@ import re
 from collections.abc import Sequence
 
 from tally.domain.election import Contest
-from tally.domain.kinds import Stage
 from tally.domain.message import say
 from tally.domain.people import Candidate
 from tally.folder.settings_file import SettingsFile
@@ -59,8 +58,6 @@ def withdrawn_nobody(contest: Contest, contests: Sequence[Contest], path: str, f
     if unknown and listed:
         found = say("退出的{names}不在候选人名单里", names=unknown)
         remedy = say("核对姓名；名单里已经删去的，这里也删去")
-        if file.values.get("stage") == Stage.REVOTE:  # there it explains why one of the tied does not stand
-            remedy = say("核对姓名；是得票相等的人退出了的，不用改")
         if near := _spelt_alike(unknown, sorted(standing)):
             remedy = say("是不是{names}？照现在的写法，仍可当选。{remedy}", names=near, remedy=remedy)
         file.warn("T122", path, found, remedy, "M15")

@@ -26,7 +26,7 @@ _ANSWER = regex(r".*(赞成|同意|反对|弃权|无效|作废|划掉|[不难]�
 _BESIDE = regex(r"^\s*[√✓✔×✕✖╳xX○〇◯Oo?？]+|([√✓✔×✕✖╳xX○◯Oo?？]+|赞成|同意|反对|弃权)\s*$")
 ADDED = regex(  # an on-line form's question or letter, a number in a list, 同志
     r"^\s*(\d{1,3}[.．、](?:(?!\W\d+[.．])[^—]){1,60}—+|[A-Z][.．、])\s*(?=[^ -~])"
-    r"|^\s*[①-⑳](?=\s*[一-鿿]{2})|^\s*[(（]?\d{1,3}(\s*[)）.．、:：号]|\s)\s*(?=\D)|\s*同\s*志\s*$"
+    r"|^\s*[(（]?\d{1,3}(\s*[)）.．、:：号]|\s)\s*(?=\D)|\s*同\s*志\s*$"
 )
 ASKED = regex("[您你]?是否(赞成|同意)[?？]?|(?<=同志)[?？]$")  # round the name in a form's question
 _PLAIN = regex(r"[\u4e00-\u9fff]+|[0-9]+")

@@ -36,6 +36,7 @@ EARLIER_SCRIPTS = frozenset(  # SHA-256 of what earlier versions left beside the
         "f5deaf7fcc39b44bae633d2aecf21a91974802a27a183bcacfbd70043bd3e65b",
         "a792ea341d16226be9a1ed7138d6204ca6af9fa73bc40f9c77398a8000ecccfd",
         "d64793193b4dd748674cd3af6803c49858b6bd9485623ddbad5b5e20d4d666e1",
+        "b5041ddf06c01ffc4ccc4f3127df9184a9e5380dc0cc3ecb42900e651f6bd895",
     }
 )
 _NAMED = 3  # old papers of each folder

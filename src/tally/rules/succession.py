@@ -140,15 +140,14 @@ def _revote(earlier: EarlierVote, contest: Contest) -> Iterator[Problem]:
     standing = {earlier.key_of(candidate): candidate.name for candidate in contest.candidates}
     added = tuple(name for key, name in standing.items() if key not in earlier.tied)
     missing = tuple(person.name for key, person in earlier.tied.items() if key not in standing)
-    withdrew = not added and all(has_withdrawn(contest, name) for name in missing)
-    if (added or missing) and not (withdrew and len(standing) > contest.seats):
+    if added or missing:
         yield _problem(
             "T457",
             contest,
             "candidates",
             say("再次投票只在得票相等的{tied}中进行", tied=_names(earlier.tied)),
-            say("退出以后，剩下的人不多于名额；还要不要投票，规定没有写明，请主席团请示上级")
-            if withdrew
+            say("退出的人仍留在名单里，withdrawn、ineligible 都写；票上没有印的，录入表里这一列都写“弃权”")
+            if not added and all(has_withdrawn(contest, name) for name in missing)
             else say("名单里多了：{added}；少了：{missing}", added=added or say("无"), missing=missing or say("无")),
             "W6",
         )

@@ -15,7 +15,7 @@ import numpy as np
 from tally.ballots.equal_ballots import ballots_of_rows, withheld
 from tally.ballots.exports.choices import Choices, Values, left_out, plain_choices, pool, ranked_choices, which
 from tally.ballots.exports.unprofiled import (
-    NOT_VOID,
+    SAYS_NOTHING,
     crosses_for,
     holds_names,
     of_which_contest,
@@ -116,7 +116,7 @@ def _part(
     typed = typed_columns(grid, people, strangers, rows, profile) if by_hand else {}
     if not alone:
         problems += (of_which_contest(grid, people, column) for column, kind in typed.items() if kind != "times")
-    _add_beside(matrix, people, typed, choices, places[0])
+    _add_beside(matrix, people, typed, choices, places[0], profile)
     problems += suspicious(grid, rows, [*typed]) if typed else ()
     strangers = [column for column in strangers if column not in typed]
     problems += _foreign_marks(grid, profile, labels, strangers, rows)
@@ -130,14 +130,16 @@ def _part(
     return Part(contest, "columns", matrix.grid(), problems=tuple(problems), profile=profile.id, ordered=ranked)
 
 
-def _add_beside(matrix: Matrix, row: int, typed: Mapping[int, str], choices: Choices, first: int) -> None:
+def _add_beside(
+    matrix: Matrix, row: int, typed: Mapping[int, str], choices: Choices, first: int, profile: Profile
+) -> None:
     """Add the columns that people have `typed`, and what the marks themselves tell: too many choices, or none."""
     grid, void = matrix.source, next((column for column, kind in typed.items() if kind == "void"), None)
     for column in (column for column in typed if column != void):
         matrix.take(grid.text(row, column), column)
     reasons = remarks = np.full(len(matrix.rows), matrix.code(""))
     if void is not None:
-        valid = grid.among([code for code in grid.used(grid.codes[void]) if fold_label(grid.texts[code]) in NOT_VOID])
+        valid = _are([*map(fold_label, grid.texts)], SAYS_NOTHING.union(profile.marks.get("abstain", ())))
         reasons = np.where(valid[grid.codes[void, matrix.rows]], reasons, grid.codes[void, matrix.rows])
         if (remark := column_called(grid, row, ["备注"])) is not None:  # which explains 其他
             remarks = grid.codes[remark, matrix.rows]

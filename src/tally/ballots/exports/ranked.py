@@ -256,13 +256,19 @@ def _office_columns(grid: Grid, profile: Profile) -> tuple[int | None, ChoiceGro
     office = ""
     for column, text in enumerate(grid.row_texts(row)):
         # Where several may be chosen, the office heads only the first of its columns.
-        if text.strip() or 2 * np.count_nonzero(grid.codes[column, row + 1 :]) <= np.count_nonzero(
-            grid.codes[column - 1, row + 1 :]
-        ):
+        if text.strip() or not _holds_choices(grid, row, column):
             office = text.strip() if column > first and labels[column] not in others else ""
         if office:
             groups.setdefault(profile.bare(office), []).append(column)
     return (row, groups) if groups else (None, {})
+
+
+def _holds_choices(grid: Grid, row: int, column: int) -> bool:
+    """Whether a column has names or labels, and not sums or somebody's ticks."""
+    own, before = (
+        {grid.texts[code].strip() for code in grid.used(grid.codes[at, row + 1 :])} for at in (column, column - 1)
+    )
+    return any(text in before or (len(text.encode()) > 3 and text[0].isalpha()) for text in own - {""})
 
 
 def choices_of(groups: ChoiceGroups, contest: Contest, contests: Sequence[Contest]) -> list[int] | None:

@@ -11,7 +11,7 @@ import numpy as np
 
 from tally.ballots.ballot_columns import ballot_column
 from tally.ballots.foot import Rows
-from tally.ballots.headings import VERDICTS, folded, is_write_in
+from tally.ballots.headings import CHECKED, VALID, VERDICTS, folded, is_write_in
 from tally.ballots.layouts.layout import Setting, stands
 from tally.domain.legend import Mark, read_mark
 from tally.domain.message import say
@@ -21,21 +21,24 @@ from tally.names.normalise import name_key
 from tally.names.titles import is_likely_name
 from tally.sheets.grid import Grid
 
-NOT_VOID = frozenset({"有效", "否", "0", "false"})
-_NOBODY = frozenset("无-—/")
+SAYS_NOTHING = frozenset({"有效", "否", *"0无-—/"})  # under 整票无效 or 另选他人
+_PASSED = frozenset({"", "是", "√", "有效"})  # under 是否有效 or 核对
 
 
 def typed_columns(grid: Grid, row: int, columns: Iterable[int], rows: Rows, profile: Profile) -> dict[int, str]:
     """Return those `columns` that void, multiply or judge ballots or write names in, with their kinds ("" for the last
     two). They are read as in any entry."""
+    headings = {column: folded(grid.text(row, column)) for column in columns}
     found = {}
-    for column in columns:
-        heading = folded(grid.text(row, column))
-        kind, said = ballot_column(heading) or "", _said(grid, column, rows, profile)
-        named = (is_write_in(heading) or heading.startswith("另选")) and (heading.endswith("符号") or said - _NOBODY)
-        if named or (said and (kind in ("void", "times") or heading in VERDICTS)):
+    for column, heading in headings.items():
+        kind, said = ballot_column(heading) or "", _said(grid, column, rows, profile) - SAYS_NOTHING
+        if heading in CHECKED | VALID:
+            said = {fold_label(text) for text in grid.column_texts(column, row + 1)} - _PASSED
+        known = kind in ("void", "times") or heading in VERDICTS
+        if said and (known or is_write_in(heading) or heading.startswith("另选")):
             found[column] = kind
-    return found
+    signs = {f"{headings[column]}符号" for column in found}
+    return found | {column: "" for column, heading in headings.items() if heading in signs}
 
 
 def holds_names(grid: Grid, row: int, column: int) -> bool:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Iterator, Sequence
 from functools import lru_cache
 
@@ -145,9 +144,6 @@ def candidates_named(texts: Iterable[str]) -> tuple[Candidate, ...]:
     found: list[Candidate] = []
     for key, written in notes.items():
         apart = [*filter(None, written)]
-        facts = [{*re.split("[,，、\\s]+", note)} for note in apart[: _NAMESAKES + 1]]
-        if set[str]().union(*facts) in facts:  # 女 and 女，回族 tell nobody apart
-            apart = []
         if 1 < len(apart) <= _NAMESAKES and all(map(describes, apart)):
             found += (Candidate(told_apart(key, note), told_apart(key, note), distinction=note) for note in apart)
         else:

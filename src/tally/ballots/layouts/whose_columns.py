@@ -175,7 +175,7 @@ def before_all(grid: Grid, row: int, columns: Iterable[int]) -> Iterator[Problem
 def _are_sizes(heading: str, cells: Sequence[str]) -> bool:
     """Whether an unknown column has small figures that rise and fall, as those of rows and teams do not."""
     figures = [int(text) for text in cells if text.isdecimal() and len(text) < 4]
-    known = kind_of(heading) or folded(heading) in BOOKKEEPING | NEVER_READ | VERDICTS
+    known = kind_of(heading) or {*heading} & {*"组号箱团桌"} or folded(heading) in BOOKKEEPING | NEVER_READ | VERDICTS
     falls = sum(after < one for one, after in pairwise(figures))
     return not known and len(figures) == len(cells) > len({*figures}) and min(figures) == 1 and 5 * falls >= len(cells)
 

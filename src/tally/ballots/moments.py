@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
+from dataclasses import field
 
 from tally.domain.frozen import frozen
 from tally.domain.regex import regex
@@ -19,6 +20,7 @@ class HandedIn:
     day: str
     minute: int
     to_the_second: bool
+    second: int = field(default=0, repr=False, compare=False)
 
 
 def moment_in(text: str) -> HandedIn | None:
@@ -35,7 +37,7 @@ def moment_in(text: str) -> HandedIn | None:
     if (half := _HALF.search(text)) and hour <= 12:
         hour = hour % 12 + 12 * bool(half[1])
     day = "-".join(figure.zfill(2) for figure in _FIGURES.findall(match[1]))
-    return HandedIn(day, 60 * hour + int(match[3]), bool(match[4]))
+    return HandedIn(day, 60 * hour + int(match[3]), bool(match[4]), int((match[4] or ":0")[1:]))
 
 
 def is_the_day(one: str, other: str) -> bool:

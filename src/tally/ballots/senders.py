@@ -5,9 +5,11 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import field
 
 from tally.ballots.form_headings import ACCOUNT, NUMBERED, noted_columns
 from tally.ballots.headings import folded
+from tally.ballots.same_second import Answer, answer_of, beyond_chance
 from tally.domain.election import Standing
 from tally.domain.frozen import frozen
 from tally.domain.message import say
@@ -40,6 +42,7 @@ class Senders:
     rows: Mapping[str, str]
     by_time: bool = False  # there is no account: an answer is known by all its cells
     guests: tuple[str, ...] = ()  # addresses of the rows that came from somebody who had not signed in
+    answers: Mapping[Answer, str] = field(default_factory=dict)  # by time: each row alone
 
 
 def accounts(grid: Grid) -> Iterator[tuple[int, dict[int, str]]]:
@@ -67,7 +70,7 @@ def senders_of(grid: Grid, contests: Iterable[str]) -> list[Senders]:
             guests=_guests(grid, column),
         )
         for column, who in accounts(grid)
-    ] or [Senders(grid.place(0, 0), of, rows, by_time=True) for rows in [_timed(grid)] if rows]
+    ] or [Senders(grid.place(0, 0), of, rows, by_time=True, answers=_answers(grid)) for rows in [_timed(grid)] if rows]
 
 
 def _guests(grid: Grid, column: int) -> tuple[str, ...]:
@@ -90,29 +93,29 @@ def _timed(grid: Grid) -> dict[str, str]:
     return {cells: address for cells, address in answers.items() if len({*re.findall(second, cells)}) >= run}
 
 
+def _answers(grid: Grid) -> dict[Answer, str]:
+    told = [at for at, heading in enumerate(grid.row_texts(0)) if folded(heading) not in COUNTING]
+    rows = ((row, answer_of([grid.text(row, at) for at in told])) for row in range(1, grid.rows))
+    return {answer: grid.address(row) for row, answer in rows if answer}
+
+
 def sent_twice(columns: Iterable[Senders]) -> Iterator[Problem]:
     """Warn once of each sheet in which accounts answer for a contest again that did so in an earlier one (T886)."""
     first: dict[tuple[str, str], str] = {}
+    answered: dict[frozenset[str], dict[Answer, str]] = {}
     told = set()
     for column in columns:
-        sheet = column.place.rpartition(" › ")[0]
+        sheet, earlier = column.place.rpartition(" › ")[0], answered.setdefault(column.contests, {})
         where = {who: first.setdefault((key, who), sheet) for key in sorted(column.contests) for who in column.rows}
-        again = [who for who in column.rows if where[who] != sheet]
+        again = [(row, where[who]) for who, row in column.rows.items() if where[who] != sheet]
+        again = again or [(column.answers[one], earlier[one]) for one in beyond_chance(column.answers, earlier)]
+        earlier |= dict.fromkeys(column.answers, sheet)
         if again and sheet not in told:
             told.add(sheet)
-            found = say(
-                "有{count}行的提交者在 {other} 里也交过，都已计入：{rows}",
-                count=len(again),
-                other=where[again[0]],
-                rows=tuple(column.rows[who] for who in again[:_NAMED]),
-            )
+            facts = {"count": len(again), "other": again[0][1], "rows": tuple(row for row, _ in again[:_NAMED])}
+            found = say("有{count}行的提交者在 {other} 里也交过，都已计入：{rows}", **facts)
             if column.by_time:
-                found = say(
-                    "至少{count}行在 {other} 里也有，连时间都相同，都已计入：{rows}",
-                    count=len(again),
-                    other=where[again[0]],
-                    rows=found.values["rows"],
-                )
+                found = say("至少{count}行在 {other} 里也有，连时间都相同，都已计入：{rows}", **facts)
             yield warning("T886", column.place, found, ONCE)
 
 

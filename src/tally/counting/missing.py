@@ -18,7 +18,7 @@ from tally.ballots.notes.unused_text import Unused
 from tally.ballots.paths import ballot_files_beside
 from tally.ballots.versions import called
 from tally.counting.gaps import LAST_DIGITS, MOST_IN_A_ROW, gaps, overlaps
-from tally.counting.numberings import numberings, of_every_ballot
+from tally.counting.numberings import numberings, of_every_ballot, with_the_unnumbered
 from tally.counting.seen_numbers import Numbers
 from tally.counting.series import (
     NUMERAL,
@@ -207,9 +207,9 @@ def _are_scattered(skipped: Sequence[str]) -> bool:
 
 
 def seemingly_missing(
-    election: Election, files: Sequence[str], numbers: Iterable[Sequence[Numbers]], sheets: Iterable[str] = ()
+    election: Election, files: Sequence[str], piles: Iterable[Sequence[Entered]], sheets: Iterable[str] = ()
 ) -> list[Problem]:
-    """Ask about a team's file or one of the teams of `sheets` and columns, or a stretch of some contest's `numbers`,
+    """Ask about a team's file or one of the teams of `sheets` and columns, or a stretch of 票号 in a contest's `piles`,
     that is not there (T872, a warning): the number present may have been taken from the rows."""
     teams = [file for file in files if re.search(ONE_TEAM, called(file))]
     given = {*map(called, teams)}
@@ -218,7 +218,8 @@ def seemingly_missing(
     beside = sorted(file for file in others if NUMERAL.sub("", called(file)) in series)
     each = [name for name in one_by_one(map(called, files)) if re.search(ONE_TEAM, name)]
     lacking = _nobody_has(lacking_in_series(each), each) if len(teams) > 1 or (each[1:] and files[1:]) else []
-    numbers, sheets = [*numbers], {*sheets}
+    piles, sheets, where = [*piles], {*sheets}, files[0] if files else ""
+    numbers = [with_the_unnumbered([(pile.numbers, pile.ballots) for pile in some]) for some in piles]
     paths = (sheet.split(" › ") for sheet in one_by_one(sheets))
     innermost = ([part for part in path if re.search(ONE_TEAM, part)][-1:] for path in paths)
     if len(of_teams := {team for some in innermost for team in some}) > 1 and not teams:
@@ -238,9 +239,11 @@ def seemingly_missing(
         stretches = [gap for gap in skipped if "–" in gap and not (gap.endswith(round_) and _may_be_teams(parts))]
         if stretches and len(skipped) <= MOST_IN_A_ROW:
             clue = say("没有票号{numbers}；{more}", numbers=tuple(stretches), more=clue)
+            alone = (pile.name for some in piles for pile in some if [pile.numbers] == [*parts])
+            where = next(alone, where).partition(" › ")[0]
             break
     remedy = say("对照选票查找漏录的票，核对实到人数和收回张数")
-    return [] if clue is NOTHING else [warning("T872", files[0], say("{clue}选票可能不全", clue=clue), remedy, "I1")]
+    return [] if clue is NOTHING else [warning("T872", where, say("{clue}选票可能不全", clue=clue), remedy, "I1")]
 
 
 def _nobody_has(lacking: Iterable[str], names: Iterable[str]) -> list[str]:

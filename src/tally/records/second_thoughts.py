@@ -13,8 +13,7 @@ from tally.ballots.notes.other_occasion import added_on_trial, in_other_folders
 from tally.ballots.other_team import teams_named
 from tally.ballots.versions import added_though_retyped
 from tally.counting.canvass import Canvass
-from tally.counting.missing import seemingly_missing
-from tally.counting.numberings import with_the_unnumbered
+from tally.counting.missing import Entered, seemingly_missing
 from tally.counting.strangers import in_letters, nobodys, strangers, surnames_alone
 from tally.domain.election import Election
 from tally.domain.message import say
@@ -75,15 +74,13 @@ def second_thoughts(
 
         problems += counted_before(canvass, record)
         problems += on_other_terms(canvass, {one.found.values.get("name") for one in problems if one.code == "T279"})
-    numbers = [
-        with_the_unnumbered([(one.numbers, one.count.ballots) for one in result.piles]) for result in canvass.results
-    ]
     if trial or not any(contest.issued or contest.collected for contest in election.contests):
         piles = [pile for result in canvass.results for pile in result.piles]
         sheets = [pile.name.partition(" › ")[2] for pile in piles]
         if all(pile.teams for pile in piles if pile.count.ballots):  # else any other pile may be the team that lacks
             sheets += (team for pile in piles for team in pile.teams)
-        problems = _with_missing(problems, seemingly_missing(election, files, numbers, sheets))
+        entered = ([Entered(one.name, one.count.ballots, one.numbers) for one in of.piles] for of in canvass.results)
+        problems = _with_missing(problems, seemingly_missing(election, files, entered, sheets))
         problems += added_though_retyped([pile.name for pile in piles])
     for result in canvass.results:
         problems += numbered_twice(result.piles, each_from_one=trial or election.numbering == "per-file")

@@ -78,7 +78,8 @@ def tally_sheet(grid: Grid, contests: Sequence[Contest], setting: Setting) -> li
             or _numbers_once(grid, blocks[number - 1 :])
         ):
             return [Part(contest, "tally-sheet", problems=(parted,))]
-        pile, problems = team_pile(grid, block, contest, place(setting.name, label), label)
+        team = grid.sheet if label == contest.office and teams_named(grid.sheet) else label  # its contests side by side
+        pile, problems = team_pile(grid, block, contest, place(setting.name, label), team)
         _, piles, said = found.setdefault(contest.id, (contest, [], []))
         if place(setting.name, label) in [pile.name for pile in piles]:
             said.append(_team_again(grid, block, label))

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 
-from tally.ballots.ballot_numbers import in_short
+from tally.ballots.ballot_numbers import MOST_SHOWN, in_short
 from tally.counting.canvass import Pile
 from tally.counting.numberings import numberings, of_every_ballot
 from tally.counting.seen_numbers import FEW, doubles
@@ -28,8 +28,14 @@ def numbered_twice(piles: Sequence[Pile], *, each_from_one: bool) -> Iterator[Pr
 def _in_two_piles(piles: Sequence[Pile]) -> Iterator[Problem]:
     if twice := tuple(map(str, doubles([pile.numbers for pile in piles]))):
         holding = tuple(pile.name for pile in piles if any(map(pile.numbers.has, twice)))
-        found = say("票号{numbers}在两个文件里都有，都已计入：{files}", numbers=twice, files=holding)
-        yield warning("T355", holding[0], found, _REMEDY)
+        found = say(
+            "票号{numbers}在两个文件里都有，都已计入：{files}",
+            numbers=twice if len(twice) <= MOST_SHOWN else in_short(twice),
+            files=holding,
+        )
+        late = next((pile.name for pile in piles if pile.name in holding and not pile.numbers.has("1")), "")
+        remedy = say("各组分别编号的，是 {pile} 少了开头的几张；不是的，{remedy}", pile=late, remedy=_REMEDY)
+        yield warning("T355", holding[0], found, remedy if late and len(twice) > MOST_SHOWN else _REMEDY)
 
 
 def _in_heaps(piles: Sequence[Pile]) -> Iterator[Problem]:

@@ -116,6 +116,8 @@ def test_names_typed_beside_the_ones(tmp_path: Path) -> None:
     )
     a_workbook(tmp_path / "票.xlsx", {"党委委员": [HEADER, *ONES[:9], [*ONES[9], "钱夏至", "○"]]})
     assert tally("count", "票.xlsx", "--json", cwd=tmp_path).json["contests"][0]["write_ins"][0]["approve"] == 1
+    edit_settings(tmp_path, ("oppose = false", "oppose = true"))
+    assert codes(tally("count", "票.xlsx", cwd=tmp_path)) == ["T383"]
 
 
 def test_the_empty_columns_of_an_entry_workbook(tmp_path: Path) -> None:

@@ -8,7 +8,8 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 
-from tally.ballots.exports.columns_of_marks import columns_of_marks, heading_row, names_stand
+from tally.ballots.exports.columns_of_marks import columns_of_marks
+from tally.ballots.exports.headed_columns import heading_row, names_stand
 from tally.ballots.exports.orders import find_orders, orders
 from tally.ballots.exports.ranked import choice_columns, ranked
 from tally.ballots.exports.sections import find_sections, sections

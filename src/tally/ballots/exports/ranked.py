@@ -15,7 +15,8 @@ import numpy as np
 
 from tally.ballots.equal_ballots import ballots_of_rows, withheld
 from tally.ballots.exports.choices import left_out, pool, which
-from tally.ballots.exports.columns_of_marks import column_called, heading_row, read_by_profile
+from tally.ballots.exports.columns_of_marks import column_called, read_by_profile
+from tally.ballots.exports.headed_columns import heading_row
 from tally.ballots.foot import without_foot
 from tally.ballots.headings import double_column, folded
 from tally.ballots.layouts.arranging import Matrix
@@ -256,7 +257,7 @@ def _office_columns(grid: Grid, profile: Profile) -> tuple[int | None, ChoiceGro
     office = ""
     for column, text in enumerate(grid.row_texts(row)):
         # Where several may be chosen, the office heads only the first of its columns.
-        if text.strip() or not _holds_choices(grid, row, column):
+        if text.strip() or labels.count(fold_label(office)) != 1 or not _holds_choices(grid, row, column):
             office = text.strip() if column > first and labels[column] not in others else ""
         if office:
             groups.setdefault(profile.bare(office), []).append(column)

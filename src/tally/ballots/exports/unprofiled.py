@@ -33,18 +33,20 @@ def typed_columns(grid: Grid, row: int, columns: Iterable[int], rows: Rows, prof
     for column, heading in headings.items():
         kind, said = ballot_column(heading) or "", _said(grid, column, rows, profile) - SAYS_NOTHING
         if heading in CHECKED | VALID:
-            said = {fold_label(text) for text in grid.column_texts(column, row + 1)} - _PASSED
+            said = {fold_label(grid.texts[code]) for code in grid.used(grid.codes[column, rows])}
+            said = said - _PASSED if len(said) > 1 else set()  # the same in every row sets no ballot apart
         known = kind in ("void", "times") or heading in VERDICTS
         if said and (known or is_write_in(heading) or heading.startswith("另选")):
             found[column] = kind
-    signs = {f"{headings[column]}符号" for column in found}
-    return found | {column: "" for column, heading in headings.items() if heading in signs}
+    boxes = {headings[column].removesuffix("符号") for column in found}
+    return {at: found.get(at, "") for at, heading in headings.items() if heading.removesuffix("符号") in boxes}
 
 
 def holds_names(grid: Grid, row: int, column: int) -> bool:
     """Whether a column 另选他人 has the names themselves, and not a machine's marks."""
+    signed = f"{grid.text(row, column)}符号" in grid.row_texts(row)
     texts = (grid.texts[code].strip() for code in grid.used(grid.codes[column, row + 1 :]))
-    return "另选" in grid.text(row, column) and any(map(is_likely_name, texts))
+    return "另选" in grid.text(row, column) and (signed or any(map(is_likely_name, texts)))
 
 
 def _said(grid: Grid, column: int, rows: Rows, profile: Profile) -> set[str]:
@@ -56,6 +58,15 @@ def of_which_contest(grid: Grid, row: int, column: int) -> Problem:
     """Return the problem of such a column beside several contests (T383)."""
     found = say("几种选票在一张表里，分不清“{heading}”一列是哪一种的", heading=grid.text(row, column).strip()[:20])
     return error("T383", grid.place(row, column), found, say("每种选票各用一张工作表，以所选职务为名"))
+
+
+def unopposed(grid: Grid, row: int, typed: Iterable[int], profile: Profile, setting: Setting) -> Iterator[Problem]:
+    """Refuse names written in that count only beside a vote against, which the profile cannot tell (T383, w2)."""
+    boxes = [column for column in typed if "另选" in grid.text(row, column)]
+    if boxes and setting.method.writein_needs_oppose and not profile.marks.get("oppose"):
+        found = say("反对几人才能另选几人，格式“{profile}”却分不出不赞成和弃权", profile=profile.id)
+        remedy = say("各格照选票改成票上的符号，删去 election.toml 里 profile 那一行，再计票")
+        yield error("T383", grid.place(row, boxes[0]), found, remedy, "w2")
 
 
 def other_people(

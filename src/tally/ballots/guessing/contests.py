@@ -9,7 +9,7 @@ from itertools import combinations
 
 import numpy as np
 
-from tally.ballots.exports.columns_of_marks import contest_groups, heading_row
+from tally.ballots.exports.headed_columns import contest_groups, heading_row
 from tally.ballots.exports.orders import find_orders
 from tally.ballots.exports.profiled import recognised
 from tally.ballots.exports.ranked import PROFILE as RANKS

@@ -52,7 +52,9 @@ def _labels_differ(grid: Grid, rows: range, person: int, column: int) -> bool:
     names = "、".join(name for _, name in pairs)
     labels = [(own, name) for own, name in pairs if own.isalpha() and name and (own in names or is_likely_name(own))]
     of_people = 2 * sum(own in names for own, _ in labels) > sum(bool(name) for _, name in pairs)
-    return of_people and any(own not in name and name not in own for own, name in labels)
+    return of_people and any(
+        own not in name and (own in names or 2 * len({*own} & {*name}) <= len(name)) for own, name in labels
+    )
 
 
 def _serials(grid: Grid, heading: int, column: int, rows: Sequence[int]) -> list[int]:

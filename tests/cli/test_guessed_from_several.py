@@ -38,7 +38,7 @@ def test_one_person_spelt_in_two_ways(one: str, other: str, tmp_path: Path) -> N
 def test_namesakes_who_never_share_a_ballot(tmp_path: Path) -> None:
     rows = [*lists((*PARTY[:3], "白露（女）")), *lists((*PARTY[:3], "白露（女，回族）"), 21)[1:]]
     a_workbook(tmp_path / "票.xlsx", {"党委委员": rows})
-    assert "票就分开了" in tally("count", "票.xlsx", "--seats", 3, cwd=tmp_path).err
+    assert tally("count", "票.xlsx", "--seats", 3, cwd=tmp_path).err.count("票就分开了") == 1
 
 
 def test_somebody_in_the_files_of_both_committees(tmp_path: Path) -> None:

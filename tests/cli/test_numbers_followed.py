@@ -92,3 +92,7 @@ def test_heaps_labelled_otherwise(labels: Iterable[object], tmp_path: Path) -> N
 def test_first_rows_lost_where_a_small_box_ends(tmp_path: Path) -> None:
     piles = {"一组": range(1, 31), "二组": range(6, 26), "流动票箱": range(1, 6)}
     assert "没有票号1–5（二组）" in counted(tmp_path, {**piles}, 5, PER_FILE).err
+
+
+def test_a_ballot_between_two_gaps_is_no_heap(tmp_path: Path) -> None:
+    assert "没有票号20、22；" in counted(tmp_path, {"票": [(1, 3), *range(4, 20), 21, *range(23, 31)]}, 2).err

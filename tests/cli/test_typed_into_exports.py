@@ -122,3 +122,8 @@ def test_names_typed_beside_the_ones(tmp_path: Path) -> None:
 
 def test_the_empty_columns_of_an_entry_workbook(tmp_path: Path) -> None:
     assert codes(exported(tmp_path, ONES, *HEADER[5:])) == []
+
+
+@pytest.mark.parametrize(("valid", "status"), [("否", 1), (1, 0)])
+def test_a_whole_export_called_void(valid: object, status: int, tmp_path: Path) -> None:
+    assert exported(tmp_path, [[*row, valid] for row in ONES], "是否有效").status == status

@@ -22,7 +22,7 @@ from tally.names.titles import is_likely_name
 from tally.sheets.grid import Grid
 
 SAYS_NOTHING = frozenset({"有效", "否", *"0无-—/"})  # under 整票无效 or 另选他人
-_PASSED = frozenset({"", "是", "√", "有效"})  # under 是否有效 or 核对
+_PASSED = frozenset({"", "是", "√", "有效", "1", "true", "yes"})  # under 是否有效 or 核对
 
 
 def typed_columns(grid: Grid, row: int, columns: Iterable[int], rows: Rows, profile: Profile) -> dict[int, str]:
@@ -34,7 +34,8 @@ def typed_columns(grid: Grid, row: int, columns: Iterable[int], rows: Rows, prof
         kind, said = ballot_column(heading) or "", _said(grid, column, rows, profile) - SAYS_NOTHING
         if heading in CHECKED | VALID:
             said = {fold_label(grid.texts[code]) for code in grid.used(grid.codes[column, rows])}
-            said = said - _PASSED if len(said) > 1 else set()  # the same in every row sets no ballot apart
+            # One checker's mark in every row sets no ballot apart; but a whole file may be of void ones.
+            said = said - _PASSED if len(said) > 1 or heading in VALID else set()
         known = kind in ("void", "times") or heading in VERDICTS
         if said and (known or is_write_in(heading) or heading.startswith("另选")):
             found[column] = kind
@@ -93,7 +94,7 @@ def untyped_rows(grid: Grid, columns: Sequence[int], rows: Rows) -> Iterator[Pro
             "T684",
             grid.place(int(bare[0])),
             found,
-            say("对照选票：漏录的补录；确是空白票的，每格都写0；不是选票的，删去这一行"),
+            say("对照选票：漏录的补录；确是空白票的，不用改；不是选票的，删去这一行"),
         )
 
 

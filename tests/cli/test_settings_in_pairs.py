@@ -76,6 +76,11 @@ def test_the_withdrawn_mistyped(line: str, tmp_path: Path) -> None:
     assert "退出2名" in tally("count", "ballots.xlsx", cwd=a_whole_folder(tmp_path, contest=line)).err
 
 
+def test_a_list_of_several_lines_under_its_key(tmp_path: Path) -> None:
+    folder = a_whole_folder(tmp_path, contest="withdrawn =\n[“丙三”，\n“丁四”]\nissued = 10")
+    assert "退出2名" in tally("count", "ballots.xlsx", cwd=folder).err
+
+
 @pytest.mark.parametrize(("command", "option"), [("count", "--collected 12"), ("init 样板镇 --from", "--entitled 20")])
 def test_the_line_offered_keeps_what_was_typed(command: str, option: str, tmp_path: Path) -> None:
     a_workbook(tmp_path / "票.xlsx", {"党委委员": ballot_rows(TEN)})

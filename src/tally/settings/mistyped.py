@@ -192,7 +192,14 @@ def _statement(lines: list[str], at: int) -> tuple[str, int]:
     if re.search(rf"[{EQUALS}]\s*$", first) and re.match(
         rf"\s*[{re.escape(OPEN)}]\s*[{DOUBLE}{SINGLE}]", "".join(lines[at + 1 : at + 2])
     ):
-        return f"{first}\n{lines[at + 1]}", 2  # a list of texts under its key
+        listed, taken = _to_its_end(lines, at + 1)  # a list of texts under its key
+        return f"{first}\n{listed}", taken + 1
+    return _to_its_end(lines, at)
+
+
+def _to_its_end(lines: list[str], at: int) -> tuple[str, int]:
+    """Return a line with those that follow until its brackets or long quotes are closed, and how many they are."""
+    first = lines[at]
     closing = '"""' if first.count('"""') == 1 else "'''" if first.count("'''") == 1 else ""
     opened = 0
     for taken, line in enumerate(lines[at:], start=1):

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from openpyxl import load_workbook
 from openpyxl.formatting.rule import FormulaRule
-from openpyxl.styles import Border, PatternFill, Side
+from openpyxl.styles import Border, Font, PatternFill, Side
 from openpyxl.worksheet.worksheet import Worksheet
 
 from building import a_workbook
@@ -36,6 +36,27 @@ def crosses_on(colour: str) -> Edit:
     return lambda sheet: sheet.conditional_formatting.add("C2:C61", rule)
 
 
+def drowned_in(ground: str) -> Edit:
+    """Blue marks, of which a format lays a colour behind some."""
+
+    def edit(sheet: Worksheet) -> None:
+        for cell in (cell for row in sheet for cell in row):
+            cell.font = Font(color="FF0000FF")
+        crosses_on(ground)(sheet)
+
+    return edit
+
+
+def red_by_a_number_format(sheet: Worksheet) -> None:
+    for cell in sheet[9]:
+        cell.number_format = "[Red]0;[Red]0;[Red]0;[Red]@"
+
+
+def red_where(formula: str) -> Edit:
+    rule = FormulaRule([formula], fill=PatternFill(bgColor="FFFF0000"))
+    return lambda sheet: sheet.conditional_formatting.add("A2:G61", rule)
+
+
 @pytest.mark.parametrize("kind", ["xlsx", "xls", "ods"])
 @pytest.mark.parametrize(
     ("edit", "said"),
@@ -44,6 +65,12 @@ def crosses_on(colour: str) -> Edit:
         (a_space_shown_as_a_cross, True),
         pytest.param(crosses_on("FF000000"), True, id="black"),
         pytest.param(crosses_on("FFFFFF00"), False, id="yellow"),
+        pytest.param(drowned_in("FF0000FF"), True, id="blue on blue"),
+        pytest.param(drowned_in("FFFFFF00"), False, id="blue on yellow"),
+        (red_by_a_number_format, True),
+        pytest.param(red_where("AND($A2>=10,$A2<13)"), True, id="a range of numbers"),
+        pytest.param(red_where("AND(ROW()>20,ROW()<=22)"), True, id="a range of rows"),
+        pytest.param(red_where("MOD(ROW(),2)=0"), False, id="stripes"),
     ],
 )
 def test_looks(edit: Edit, said: bool, kind: str, tmp_path: Path) -> None:

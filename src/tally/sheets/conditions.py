@@ -6,16 +6,16 @@ is said that nobody here can tell. Those that only colour cells are left to `pai
 
 from __future__ import annotations
 
-import re
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from operator import eq, ge, gt, le, lt, ne
 from typing import TYPE_CHECKING, Any
 from xml.etree.ElementTree import Element, ParseError, fromstring
 
 from tally.domain.frozen import frozen
 from tally.domain.regex import regex
-from tally.sheets.colours import UNDRESSED, Colours, Dress
-from tally.sheets.looks import PLAIN, Cells, Look
+from tally.sheets.colours import STRESSED, UNDRESSED, Colours, Dress
+from tally.sheets.looks import PLAIN, Cells, Look, alike
+from tally.sheets.picking import as_picked, picking
 from tally.sheets.styles import Looks, change_of, without_prefixes
 from tally.sheets.table import Area, Flaw, address, column_of
 
@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 MOST_WORK = 50_000_000  # cells of all areas together; where copies of a format reach further, nobody reckons them
 _EACH = 20_000  # what one more area takes, as work with so many cells
 MOST = 2_000  # such formats of a sheet; programs that copy cells leave hundreds
-_MOST_PICKED = 50  # rows
+_MOST_DRESSES = 256
 _OPENED = regex(rb"<(?:[\w.-]+:)?conditionalFormatting[\s>]")
 _CLOSED = b"conditionalFormatting>"
 _VALUE = r'"(?:[^"]|"")*"|-?[0-9]+(?:\.[0-9]+)?'
@@ -52,7 +52,6 @@ _TEXTS: Mapping[str, Callable[[str, str], bool]] = {
 }
 _HIDING = ("iconSet", "dataBar")  # formats that may show a picture and no text
 _OWN = regex(rb"showValue=|:dxf>")  # what a sheet says itself of how its formats look
-PICKED = r'(?:ROW\(\)|\$([A-Z]{1,3})[0-9]+)="?([0-9]{1,9})"?'  # a row by its place, or by its number in a column
 EVERYWHERE = Area(0, 0, (1 << 20) - 1, (1 << 14) - 1)
 
 
@@ -87,8 +86,8 @@ class Test:
 class Condition:
     """Where a format may apply, how cells look where it does, and when; `test` is None where nobody here can tell.
 
-    One that only colours has its `dress`, and the `formula` that picks rows by hand. One that gives its `look`
-    `only` to cells of some colours names these.
+    One that only colours has its `dress`, and the `formula` that picks rows by hand. One with a `paint` gives its
+    `look` only to cells whose text has that colour behind it, or the other way round.
     """
 
     areas: tuple[Area, ...]
@@ -96,7 +95,7 @@ class Condition:
     test: Test | None
     dress: Dress = UNDRESSED
     formula: str = ""
-    only: frozenset[Dress] = frozenset()
+    paint: Dress = UNDRESSED
 
 
 def conditions_of(chunk: bytes, looks: Looks) -> Iterator[Condition]:
@@ -121,8 +120,8 @@ def _conditions(group: Element, looks: Looks) -> Iterator[Condition]:
         look = PLAIN if own is None else change_of(own, looks.colours)
         if number.isdecimal() and int(number) < len(looks.changes):
             look = looks.changes[int(number)]
-        if areas and number in looks.drowned and not _is_for_errors(rule, areas[0]):
-            yield Condition(areas, Look(Flaw.UNSEEN), _test(rule, areas[0]), only=looks.drowned[number])
+        if areas and looks.dresses and not _is_for_errors(rule, areas[0]):
+            yield from drowning(areas, looks.paints.get(number, UNDRESSED), _test(rule, areas[0]))
         if any(shown.get("showValue", "1") in ("0", "false") for kind in _HIDING for shown in rule.iter(kind)):
             yield Condition(areas, Look(Flaw.PERHAPS), None)
         elif areas and _is_for_errors(rule, areas[0]):
@@ -143,25 +142,16 @@ def _is_for_errors(rule: Element, first: Area) -> bool:
     return rule.get("type") in ("expression", "containsErrors") and rule.findtext("formula") in tests
 
 
-def as_picked(areas: Sequence[Area], values: Iterable[str]) -> str:
-    """Return the formula that picks the rows which a rule of 突出显示单元格 picks by the numbers in one column: those
-    equal to one of the `values`, or between two."""
-    ends = [int(text) for text in values if re.fullmatch("[0-9]{1,9}", text)]
-    if len(areas) != 1 or areas[0].first_column != areas[0].last_column or not ends:
-        return ""
-    top, numbers = address(0, areas[0].first_column), range(min(ends), max(ends) + 1)
-    picks = areas[0].first_row < areas[0].last_row and len(numbers) <= _MOST_PICKED
-    return "OR({})".format(",".join(f"${top}={number}" for number in numbers)) if picks else ""
-
-
 def painting(areas: tuple[Area, ...], dress: Dress, formula: str) -> Iterator[Condition]:
-    """Yield a format that colours rows which somebody picked: all it is for, or some by their number.
+    """Yield a format that colours rows which somebody picked: all it is for, or some by their number."""
+    if areas and dress != UNDRESSED and (picks := picking(formula)):
+        yield Condition(areas, PLAIN, None, dress, picks)
 
-    Any other colour follows from what the cells hold, which is read, or from habit (every second row).
-    """
-    bare = re.sub(r"[\s\[\].]", "", formula).upper()
-    if areas and dress != UNDRESSED and re.fullmatch(rf"1|1=1|TRUE(\(\))?|(OR\()?({PICKED}[,;]?)+\)?", bare):
-        yield Condition(areas, PLAIN, None, dress, bare)
+
+def drowning(areas: tuple[Area, ...], paint: Dress, test: Test | None) -> Iterator[Condition]:
+    """Yield a format that changes just one of a cell's two colours: where the other is the same, nothing is seen."""
+    if areas and paint.count(None) == 1:
+        yield Condition(areas, Look(Flaw.UNSEEN), test, paint=paint)
 
 
 def areas_of(ranges: str) -> Iterator[Area]:
@@ -217,11 +207,14 @@ def formatted(conditions: Sequence[Condition], codes: NDArray[int32], texts: Seq
     """
     import numpy as np
 
-    telling = [one for one in dict.fromkeys(conditions) if one.look != PLAIN]
+    paints = [*dict.fromkeys(one.paint for one in conditions if one.paint != UNDRESSED)][:_MOST_DRESSES]
+    own = [*dict.fromkeys(colours.values())][:_MOST_DRESSES] if paints else []
+    drowned = {paint: lost for paint in paints if (lost := _drowned(paint, own))}
+    telling = [one for one in dict.fromkeys(conditions) if one.look != PLAIN and one.paint in (UNDRESSED, *drowned)]
     if not telling:
         return {}
     columns, rows = codes.shape
-    worn = {dress: at for at, dress in enumerate({dress for one in telling for dress in one.only}, 1)}
+    worn = {dress: at for at, dress in enumerate(own if drowned else (), 1)}
     dresses, last = np.zeros_like(codes), np.zeros_like(codes)  # of each cell, in `worn` and `looks`
     for (row, column), dress in colours.items() if worn else ():
         dresses[column : column + 1, row : row + 1] = worn.get(dress, 0)
@@ -236,13 +229,21 @@ def formatted(conditions: Sequence[Condition], codes: NDArray[int32], texts: Seq
                 return _cells(last, [*looks, Look(Flaw.PERHAPS)], codes, texts)
             block = np.ix_(across, down)
             meant = codes[block] != 0
-            if condition.only:
-                meant &= np.isin(dresses[block], [worn[dress] for dress in condition.only])
+            if condition.paint in drowned:
+                meant &= np.isin(dresses[block], [worn[dress] for dress in drowned[condition.paint]])
             if condition.test is not None:
                 meant &= _holds(condition.test, codes, texts, across, down)
             last[block] = np.where(meant, len(looks), last[block])
             looks.append(Look(Flaw.PERHAPS) if condition.test is None else condition.look)
     return _cells(last, looks, codes, texts)
+
+
+def _drowned(paint: Dress, dresses: Collection[Dress]) -> list[Dress]:
+    """Return the dresses whose text has the colour that a format lays behind it, or the other way round."""
+    fill, ink = paint
+    if ink is None:
+        return [one for one in dresses if one[1] != STRESSED and alike(one[1], fill)]
+    return [one for one in dresses if alike(ink, one[0])]
 
 
 def _cells(chosen: NDArray[int32], looks: Sequence[Look], codes: NDArray[int32], texts: Sequence[str]) -> Cells:

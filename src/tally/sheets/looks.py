@@ -41,6 +41,10 @@ class Font:
     name: str = ""
     stressed: bool = False  # bold, italic or underlined
 
+    def under(self, code: str) -> Font:
+        """Return the font as a number format shows it: one that begins with [Red] colours what the cell holds."""
+        return replace(self, colour=RED) if code.lower().startswith(("[red]", "[红色]")) else self
+
     def dress(self, fill: int | None, *, framed: bool = False, crossed: bool = False, ringed: bool = False) -> Dress:
         """Return the colours of a cell in this font; a size in which no table is set stands out as bold does, and
         lines through a cell as a ground of its own: an empty one shows nothing else. A cell is `framed` by heavy lines

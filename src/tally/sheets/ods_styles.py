@@ -8,8 +8,9 @@ from dataclasses import dataclass, field, replace
 
 from tally.domain.regex import regex
 from tally.sheets.colours import Dress, is_red
-from tally.sheets.conditions import Condition, Test, areas_of, as_picked, painting, value_of
+from tally.sheets.conditions import Condition, Test, areas_of, drowning, painting, value_of
 from tally.sheets.looks import BLACK, PLAIN, WHITE, Font, Look, alike, look_of
+from tally.sheets.picking import as_picked
 from tally.sheets.sheet_scan import LEAST_HEIGHT
 from tally.sheets.table import Flaw
 
@@ -98,7 +99,9 @@ class Styles:
     def dress(self, name: str) -> Dress:
         """Return the colours that a style gives cells."""
         if name not in self._dresses:
-            self._dresses[name] = _dress(self._said(name))
+            own = self._format(name).said
+            in_red = is_red((None, _font(own).colour))
+            self._dresses[name] = _dress({**self._said(name), **(own if in_red else {})})
         return self._dresses[name]
 
     def condition(self, ranges: str, attributes: Attributes) -> Iterator[Condition]:
@@ -108,15 +111,20 @@ class Styles:
         if look == PLAIN and name in self._styles and self._styles[name].format:
             look = Look(Flaw.PERHAPS)
         areas = tuple(areas_of(_SHEET.sub("", ranges)))
-        if look == PLAIN or not areas:
-            ends = _BY_NUMBER.fullmatch(rule)
-            formula = as_picked(areas, ends.groups("")) if ends else rule.partition("formula-is(")[2][:-1]
-            yield from painting(areas, self.dress(name), formula)
-            return
         compared = _COMPARED.fullmatch(rule)
         value = value_of(compared[2].strip()) if compared else None
         how = "" if compared is None else {"!=": "<>"}.get(compared[1], compared[1])
-        yield Condition(areas, look, None if value is None else Test(how, value))
+        test = None if value is None else Test(how, value)
+        if look == PLAIN or not areas:
+            ends = _BY_NUMBER.fullmatch(rule)
+            formula = as_picked(areas, ends.groups("")) if ends else rule.partition("formula-is(")[2][:-1]
+            yield from (*painting(areas, self.dress(name), formula), *drowning(areas, self.dress(name), test))
+        else:
+            yield Condition(areas, look, test)
+
+    def _format(self, name: str) -> _Style:
+        """Return what a style's number format says of texts."""
+        return self._formats.get(self._styles.get(name, _Style()).format, _Style())
 
     def _applied(self, name: str) -> list[str]:
         return self._styles[name].applied if name in self._styles else []
@@ -133,8 +141,7 @@ class Styles:
 
     def _look(self, name: str) -> Look:
         said = self._said(name)
-        own = self._formats.get(self._styles.get(name, _Style()).format, _Style())
-        fill = _fill(said)
+        own, fill = self._format(name), _fill(said)
         hides = "fo:color" in own.said and alike(_font(own.said).colour, fill)
         code = "0;0;0;[White]@" if own.applied else "[White]@"  # figures then have formats of their own
         return look_of(_font(said), fill, code * hides, crossed=_is_crossed(said))

@@ -7,8 +7,9 @@ from collections.abc import Callable, Iterator, Sequence
 from itertools import product
 
 from tally.sheets.colours import MOST_ROWS, UNDRESSED, Colours
-from tally.sheets.conditions import PICKED, Condition
+from tally.sheets.conditions import Condition
 from tally.sheets.looks import Cells
+from tally.sheets.picking import PICKED
 from tally.sheets.table import column_of
 
 MOST_WORK = 200_000  # cells that are looked at: a few bytes say that a million are red

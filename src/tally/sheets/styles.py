@@ -5,14 +5,14 @@ from __future__ import annotations
 import colorsys
 import re
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from functools import lru_cache
 from typing import TypeVar
 from xml.etree.ElementTree import Element, ParseError, fromstring
 
 from tally.domain.regex import regex
-from tally.sheets.colours import RED, STRESSED, UNDRESSED, Dress, dress_of, is_red
-from tally.sheets.looks import BLACK, PLAIN, WHITE, Font, Look, alike, look_of, look_of_part, of_parts
+from tally.sheets.colours import UNDRESSED, Dress, dress_of, is_red
+from tally.sheets.looks import BLACK, PLAIN, WHITE, Font, Look, look_of, look_of_part, of_parts
 
 THEME = (WHITE, BLACK)  # where a workbook has no theme: background and text
 PALETTE = bytes.fromhex(  # the colours that older workbooks name by number; the last two are text and background
@@ -26,8 +26,6 @@ PALETTE = bytes.fromhex(  # the colours that older workbooks name by number; the
 TELLING = regex(rb"strike|dings|arlett|<(?:[\w.-]+:)?color\s|<(?:[\w.-]+:)?sz\s+val=.[0-3]\b", re.IGNORECASE)
 _OF_THE_TEXT = (77, 81, 0x7FFF)  # numbers beyond the palette that stand for the system's colour of text
 _SYSTEM = {"window": WHITE, "windowText": BLACK}
-_IN_RED = regex(r"(?i)\[(red|红色)\]")  # at the head of a number format
-_MOST_DRESSES = 256
 _HEAVY = ("medium", "thick", "double")
 _ROOT = regex(rb"<([\w.-]+:)?sst[\s>]")
 _PREFIX = regex(rb"(</?)[\w.-]+:(?=[\w.-]+[\s/>])")
@@ -41,8 +39,7 @@ T = TypeVar("T")
 class Looks:
     """How the cells of a workbook look: styles that tell something by number, the colour behind each style's text, the
     shared texts with parts that tell something by number, the looks that conditional formats give (`changes`),
-    and the colours of styles that have some (`dresses`) and of conditional formats (`paints`); the dresses whose text
-    a conditional format leaves unseen by changing just one of the two colours (`drowned`)."""
+    and the colours of styles that have some (`dresses`) and of conditional formats (`paints`)."""
 
     styles: Mapping[int, Look] = field(default_factory=dict)
     fills: Sequence[int | None] = ()
@@ -51,7 +48,6 @@ class Looks:
     changes: Sequence[Look] = ()
     dresses: Mapping[int, Dress] = field(default_factory=dict)
     paints: Mapping[str, Dress] = field(default_factory=dict)
-    drowned: Mapping[str, frozenset[Dress]] = field(default_factory=dict)
     _known: dict[tuple[int, Parts], Look] = field(default_factory=dict)
 
     def of_cell(self, style: int, parts: Parts = ()) -> Look:
@@ -119,8 +115,7 @@ def read_styles(styles: Element, colours: Colours) -> Looks:
         lines = _of(crossed, cell.get("borderId"), False)
         framed = _of(heavy, cell.get("borderId"), False)
         code = formats.get(cell.get("numFmtId"), "")
-        inked = replace(font, colour=RED) if _IN_RED.match(code) else font
-        if (dress := inked.dress(fill, framed=framed, crossed=lines, ringed=ringed)) != UNDRESSED:
+        if (dress := font.under(code).dress(fill, framed=framed, crossed=lines, ringed=ringed)) != UNDRESSED:
             dresses[number] = dress
         look = look_of(font, fill, code, crossed=lines)
         if look != PLAIN:
@@ -128,18 +123,7 @@ def read_styles(styles: Element, colours: Colours) -> Looks:
     changes = [change_of(change, colours) for change in _children(styles, "dxfs")]
     changed = (_changed(change, colours) for change in _children(styles, "dxfs"))
     paints = {str(number): dress_of(fill, font.colour) for number, (font, fill, _) in enumerate(changed)}
-    worn = [*dict.fromkeys(dresses.values())][:_MOST_DRESSES]
-    each = {paint: _drowned(paint, worn) for paint in [*dict.fromkeys(paints.values())][:_MOST_DRESSES]}
-    drowned = {number: each[paint] for number, paint in paints.items() if each.get(paint)}
-    return Looks(looks, behind, colours=colours, changes=changes, dresses=dresses, paints=paints, drowned=drowned)
-
-
-def _drowned(paint: Dress, dresses: Sequence[Dress]) -> frozenset[Dress]:
-    """Return the dresses whose text has the colour that a format lays behind it, or the other way round."""
-    fill, ink = paint
-    if ink is None:
-        return frozenset(one for one in dresses if one[1] != STRESSED and alike(one[1], fill))
-    return frozenset(one for one in dresses if fill is None and alike(ink, one[0]))
+    return Looks(looks, behind, colours=colours, changes=changes, dresses=dresses, paints=paints)
 
 
 def _is_ringed(border: Element, colours: Colours) -> bool:

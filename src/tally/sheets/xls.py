@@ -15,7 +15,6 @@ from typing import TYPE_CHECKING
 from tally.domain.message import say
 from tally.domain.problem import Problems, error
 from tally.sheets.colours import Dress
-from tally.sheets.conditions import Condition
 from tally.sheets.extent import too_far
 from tally.sheets.looks import Look
 from tally.sheets.package import MOST_SHEETS, NO_SHEETS, SAVE_AGAIN
@@ -52,7 +51,7 @@ class _Records:
     conditional formats, the words of its header and footer, where shapes begin."""
 
     formulas: dict[tuple[int, int], bool] = field(default_factory=dict)
-    conditions: list[Condition] = field(default_factory=list)
+    rules: list[tuple[bytes, bytes]] = field(default_factory=list)  # of conditional formats, each after its place
     margins: list[str] = field(default_factory=list)
     shapes: dict[tuple[int, int], str] = field(default_factory=dict)
 
@@ -91,7 +90,8 @@ def _sheet(sheet: Sheet, records: _Records, looks: list[Look], dresses: dict[int
     if sheet.nrows * sheet.ncols > MOST_STORED_CELLS:
         raise too_far(shown, sheet.name, sheet.nrows, sheet.ncols)
     formulas, datemode = records.formulas, sheet.book.datemode
-    scan = Scan(rows=sheet.nrows, columns=sheet.ncols, formulas=len(formulas), conditions=records.conditions)
+    conditions = [one for where, rule in records.rules for one in condition_of(where, rule, sheet.book)]
+    scan = Scan(rows=sheet.nrows, columns=sheet.ncols, formulas=len(formulas), conditions=conditions)
     scan.looks, scan.comments = cells_of(sheet, looks), comments_of(sheet)
     scan.colours, scan.margins = colours_of(sheet, dresses), records.margins
     scan.shapes, rows = records.shapes, []
@@ -167,7 +167,7 @@ def _worksheet(book: bytes, start: int) -> _Records:
         elif code == CONDITIONAL:
             conditional = book[at : at + length]
         elif code == RULE:
-            found.conditions += condition_of(conditional, book[at : at + length])
+            found.rules.append((conditional, book[at : at + length]))
     return found
 
 

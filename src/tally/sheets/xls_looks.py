@@ -8,9 +8,10 @@ from struct import iter_unpack, unpack_from
 from typing import TYPE_CHECKING
 
 from tally.sheets.colours import MOST_ROWS, UNDRESSED, Colours, Dress, dress_of, is_red
-from tally.sheets.conditions import Condition, as_picked, painting
+from tally.sheets.conditions import Condition, drowning, painting
 from tally.sheets.looks import BLACK, BOLD, PLAIN, WHITE, Cells, Font, Look, look_of, look_of_part, of_parts
 from tally.sheets.notes import Notes
+from tally.sheets.picking import as_picked
 from tally.sheets.table import Area, Flaw, address
 
 if TYPE_CHECKING:
@@ -25,7 +26,10 @@ _MOST_AREAS = 32  # that people pick by hand
 _SOME_COLOUR = dress_of(None, None)
 # Formulas stand operands first. TRUE, 1 or 1=1; ROW() or a cell of a fixed column equal to a number; OR and spaces.
 _ALWAYS = rb"\x1d\x01|[\x21\x41]\x22\0|\x1e\x01\0(?:\x1e\x01\0\x0b)?"
-_PICK = rb"(?s)(?:[\x22\x42\x62]\0\x08\0|[\x2c\x4c\x6c]\0\0(.)\x80)\x1e(..)\x0b"
+_OWN = rb"(?:[\x22\x42\x62]\0\x08\0|[\x2c\x4c\x6c]\0\0(.)\x80)"
+_PICK = rb"(?s)" + _OWN + rb"\x1e(..)\x0b"
+_RANGE = rb"(?s)(" + _OWN + rb")\x1e(..)([\x0c\x0d])\1\x1e(..)([\x0a\x09])[\x22\x42\x62]\x02\x24\0"  # AND
+_COMPARES = {b"\x09": "<", b"\x0a": "<=", b"\x0c": ">=", b"\x0d": ">"}
 _JOINS = rb"(?s)(?:\x19[\x01\x40]..|[\x22\x42\x62].\x25\0)*"
 _HEAVY, _BETWEEN, _EQUAL = {2, 5, 6}, 1, 3  # lines: medium, thick, double; two ways in which a rule compares
 _SOLID, _TWIPS = 1, 20  # a fill of one colour; of a font's height a twentieth of a point
@@ -76,17 +80,22 @@ def comments_of(sheet: Sheet) -> Notes:
     return {at: note.text for at, note in sheet.cell_note_map.items()}
 
 
-def condition_of(record: bytes, rules: bytes) -> Iterator[Condition]:
-    """Yield where a conditional format may change what is seen, or colours rows that somebody picked."""
+def condition_of(record: bytes, rules: bytes, book: Book | None = None) -> Iterator[Condition]:
+    """Yield where a conditional format may change what is seen, or colours rows that somebody picked. Its `book` has
+    the colours that it names by number."""
     if len(record) < 12 or len(rules) < 10:
         return
     compared, length, second, changes = unpack_from("<xBHHI", rules)
     colours = int.from_bytes(rules[: len(rules) - length - second][-2:], "little")  # a fill ends before the formulas
-    blackens = changes & (_FILLS | _SAME_GROUND) == _FILLS and colours >> 7 & 0x7F == _PALETTE_BLACK
-    if changes & _CHANGES or blackens:
-        top, bottom, left, right = unpack_from("<4H", record, 4)
-        yield Condition((Area(top, left, bottom, right),), Look(Flaw.PERHAPS), None)
-    elif changes & _FILLS and compared in (0, _BETWEEN, _EQUAL) and len(record) % 8 == 6:
+    ground = colours >> 7 & 0x7F if changes & (_FILLS | _SAME_GROUND) == _FILLS else None
+    top, bottom, left, right = unpack_from("<4H", record, 4)
+    whole = (Area(top, left, bottom, right),)
+    if changes & _CHANGES or ground == _PALETTE_BLACK:
+        yield Condition(whole, Look(Flaw.PERHAPS), None)
+        return
+    if book is not None and ground is not None:
+        yield from drowning(whole, dress_of(_colour(book, ground, WHITE), None), None)
+    if changes & _FILLS and compared in (0, _BETWEEN, _EQUAL) and len(record) % 8 == 6:
         ranges = iter_unpack("<4H", record[14:][: 8 * _MOST_AREAS])
         areas = tuple(Area(top, left, bottom, right) for top, bottom, left, right in ranges)
         ends = (str(int.from_bytes(one, "little")) for one in re.findall(rb"(?s)\x1e(..)", rules[-length - second :]))
@@ -95,6 +104,10 @@ def condition_of(record: bytes, rules: bytes) -> Iterator[Condition]:
 
 def _picking(formula: bytes) -> str:
     """Return a formula as people write it if it picks rows, else nothing."""
+    if ends := re.fullmatch(_RANGE, formula):
+        own = f"${address(0, ends[2][0])}" if ends[2] else "ROW()"
+        first, last = (f"{own}{_COMPARES[ends[at + 1]]}{int.from_bytes(ends[at], 'little')}" for at in (3, 5))
+        return f"AND({first},{last})"
     if not re.fullmatch(_JOINS, re.sub(_PICK, b"", formula)):
         return "TRUE" if re.fullmatch(_ALWAYS, formula) else ""
     picks = ((column, int.from_bytes(number, "little")) for column, number in re.findall(_PICK, formula))
@@ -112,7 +125,7 @@ def _dress(book: Book, style: XF) -> Dress:
     lines = {side: getattr(style.border, f"{side}_line_style") for side in ("top", "bottom", "left", "right")}
     inks = (_colour(book, getattr(style.border, f"{side}_colour_index"), BLACK) for side in lines if lines[side])
     framed, ringed = {lines["top"], lines["bottom"]} <= _HEAVY, any(is_red((ink, None)) for ink in inks)
-    font = _font(book, style.font_index)
+    font = _font(book, style.font_index).under(_code(book, style))
     return font.dress(_fill(book, style), framed=framed, crossed=_is_crossed(style), ringed=ringed)
 
 
@@ -120,10 +133,13 @@ def _is_crossed(style: XF) -> bool:
     return bool((style.border.diag_down or style.border.diag_up) and style.border.diag_line_style)
 
 
-def _look(book: Book, style: XF) -> Look:
+def _code(book: Book, style: XF) -> str:
     number_format = book.format_map.get(style.format_key)
-    code = number_format.format_str if number_format is not None else ""
-    return look_of(_font(book, style.font_index), _fill(book, style), code, crossed=_is_crossed(style))
+    return str(number_format.format_str) if number_format is not None else ""
+
+
+def _look(book: Book, style: XF) -> Look:
+    return look_of(_font(book, style.font_index), _fill(book, style), _code(book, style), crossed=_is_crossed(style))
 
 
 def _font(book: Book, at: int) -> Font:

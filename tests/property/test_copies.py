@@ -36,6 +36,24 @@ def test_a_copy_of_thirty_ballots_is_found_in_whatever_order() -> None:
         assert [copied(np.random.default_rng(seed), 30, 0.5, sort=sort) for seed in range(5)] == ["refused"] * 5
 
 
+@pytest.mark.parametrize("times", [9, 10, 40, 150])
+@pytest.mark.parametrize("changed", [False, True])
+def test_a_pile_is_no_less_a_copy_for_being_given_often(times: int, changed: bool) -> None:
+    """As where a filled-in example was handed to every team as its form; three teams typed their own."""
+    piles = [ballots(1, 30).copy() for _ in range(times)]
+    for at, pile in enumerate(piles[1:] if changed else ()):
+        pile[at % 9, at % 30] = 0
+    found = told(*(ballots(seed, 30) for seed in (2, 3, 4)), *piles)
+    assert {second for _, second, certain in found if certain} == {*range(4, times + 3)}
+    assert all(first >= 3 for first, _, _ in found)
+
+
+@pytest.mark.parametrize(("candidates", "line"), [(2, 0.5), (4, 0.9), (9, 0.9)])
+def test_hundreds_of_small_teams_are_no_copies(candidates: int, line: float) -> None:
+    vote = an_electorate(np.random.default_rng(5), candidates, line)
+    assert told(*(vote(12) for _ in range(300))) == []
+
+
 def test_a_copy_typed_over_but_for_its_last_ballots() -> None:
     assert [copied(np.random.default_rng(seed), 50, 0.5, left=15) for seed in range(5)] == ["refused"] * 5
 

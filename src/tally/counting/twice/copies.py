@@ -29,7 +29,7 @@ from tally.counting.twice.even_deal import TEAMS, too_alike
 from tally.counting.twice.out_of_step import in_step
 from tally.counting.twice.pasted_across import met_again
 from tally.counting.twice.row_for_row import row_for_row
-from tally.counting.twice.similar_piles import abreast, keys, meeting_in_place, sharing, windows
+from tally.counting.twice.similar_piles import abreast, in_crowds, keys, meeting_in_place, sharing, windows
 from tally.domain.frozen import frozen
 
 SAID, REFUSED = 20, 40  # half bits: 2¹⁰ > a thousand, 2²⁰ > a million
@@ -136,10 +136,12 @@ class _Piles:
     def traces(self) -> dict[tuple[int, int], Trace]:
         """Return the best evidence for each pair of piles, the smaller index first, that has any."""
         found: dict[tuple[int, int], Trace] = {}
-        for first, second, shift in dict.fromkeys(met for run in _RUNS for met in self._with_the_same_runs(run)):
+        crowds = in_crowds([pile.order for pile in self.piles])
+        meetings = [met for run in _RUNS for met in self._with_the_same_runs(run)]
+        for first, second, shift in dict.fromkeys((*meetings, *((*pair, 0) for pair in crowds))):
             trace = self._same_order(first, second, shift)
             found[first, second] = max(trace, found.get((first, second), NOTHING))
-        for first, second in sharing(*self._features()):
+        for first, second in (*sharing(*self._features()), *crowds):
             trace = max(self._same_patterns(first, second), self._reversed(first, second))
             found[first, second] = max(trace, found.get((first, second), NOTHING))
         for first, second in combinations(range(len(self.piles)), 2) if len(self.piles) <= TEAMS else ():

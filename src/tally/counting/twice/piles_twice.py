@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import Counter, defaultdict
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
+from functools import partial
 
 from tally.ballots.layouts.layout import is_of
 from tally.ballots.number_order import said_by_number
@@ -16,7 +17,16 @@ from tally.counting.twice.even_deal import TEAMS
 from tally.counting.twice.figures_twice import same_team
 from tally.counting.twice.named_twice import named_twice
 from tally.counting.twice.pasted_twice import MOST
-from tally.counting.twice.rows_twice import COPY, Parts, Piles, in_any_rows, in_one_pile, pasted, with_distinct
+from tally.counting.twice.rows_twice import (
+    COPY,
+    Parts,
+    Piles,
+    in_any_rows,
+    in_one_pile,
+    pasted,
+    typed_twice,
+    with_distinct,
+)
 from tally.counting.twice.thinned_copy import thinned_copies
 from tally.counting.twice.what_to_do import what_to_do
 from tally.domain.election import Contest, Election
@@ -51,8 +61,11 @@ def ballots_given_twice(election: Election, piles: Piles) -> list[Problem]:
         or in_any_rows(election, alone, len(piles))
         or _put_back(election, alone, piles)
     )
-    thinned = [] if errors_among(said) else _thinned(election, piles)
-    return thinned if errors_among(thinned) else said or thinned
+    # These allow for more changes, and so say less: they speak where nothing was said, or where they alone are sure.
+    for look in (partial(_thinned, election, piles), partial(typed_twice, election, alone)):
+        looser = [] if errors_among(said) else look()
+        said = looser if errors_among(looser) else said or looser
+    return said
 
 
 def _thinned(election: Election, piles: Piles) -> list[Problem]:
@@ -171,6 +184,12 @@ def _clearest_copies(election: Election, parts: Parts) -> list[Copy]:
         two = looked_at[copy.second] or (looked_at[copy.first] and len(election.distinct) == 1 == likes[copy.first])
         if not two and (known is None or copy.evidence > known.evidence):
             clearest[copy.second] = copy
+    # The copy of a copy has the same cause, and is told of with it.
+    certain = {(copy.first, copy.second): copy for copy in copies if copy.certain and not looked_at[copy.first]}
+    for second, copy in sorted(clearest.items()):
+        source = clearest.get(copy.first)
+        if source and (own := certain.get((source.first, second))) and own.alike >= copy.alike:
+            clearest[second] = own
     return [*clearest.values()]
 
 

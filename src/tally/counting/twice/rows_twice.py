@@ -15,11 +15,12 @@ from tally.counting.twice.rare_rows import rare_rows
 from tally.counting.twice.similar_piles import abreast
 from tally.counting.twice.sorted_and_edited import sorted_and_edited
 from tally.counting.twice.sorted_stretch import sorted_anew
+from tally.counting.twice.typed_again import TypedAgain, typed_again
 from tally.counting.twice.unnamed_copies import each_twice, in_pairs, is_certain, repeated, turned_over
 from tally.domain.election import Contest, Election
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
-from tally.domain.problem import Problem, error, warning
+from tally.domain.problem import Problem, error, errors_among, warning
 
 COPY = "T322"  # ballots or figures that are there already; a warning where it might be chance
 _STRETCHES = 3  # of one pile that are named
@@ -102,7 +103,7 @@ def _in_turn(piles: Iterable[tuple[str, str, Order]]) -> list[_Ballot]:
     return [_Ballot(part, pile, at + 1) for part, pile, order in piles for at in range(len(order))]
 
 
-def _both(again: Pasted, ballots: Sequence[_Ballot]) -> tuple[_Ballot, dict[str, str | int]]:
+def _both(again: Pasted | TypedAgain, ballots: Sequence[_Ballot]) -> tuple[_Ballot, dict[str, str | int]]:
     """Return where the second of two stretches begins, and what a sentence says of both."""
     first, second = ballots[again.first], ballots[again.second]
     return second, {"second": second.nth, "count": again.length, "other": first.pile, "first": first.nth}
@@ -160,13 +161,39 @@ def _a_few_rows(election: Election, parts: Parts) -> Iterator[Problem]:
             yield _warned(election, at, found if rows else say("只看最后三名候选人：{found}", found=found))
 
 
-def _edited_across(election: Election, parts: Parts) -> Iterator[Problem]:
-    """Warn of rows of one part that stand in another but for some edited ones, in a contest or in all (T322)."""
+def _views(election: Election, parts: Parts) -> list[dict[str, Order]]:
+    """Return the rows of each part: in each contest, and last in all of them."""
     views = [
         {name: part[contest.id].patterns.order for name, part in parts.items() if contest.id in part}
         for contest in election.contests
     ]
-    views.append({name: order for name, part in parts.items() if len(order := _of_all_contests(part))})
+    return [*views, {name: order for name, part in parts.items() if len(order := _of_all_contests(part))}]
+
+
+def typed_twice(election: Election, parts: Parts) -> list[Problem]:
+    """Say which rows follow earlier ones but for some that were skipped, put in or mistyped (T322)."""
+    singly = {name: part for name, part in parts.items() if not any(pile.patterns.heaped for pile in part.values())}
+    *each, together = _views(election, singly)
+    views = [*zip(each, election.contests, strict=True), *[(together, None)] * bool(together)]
+    problems = []
+    for orders, contest in views:
+        order = np.concatenate([NO_PATTERNS.order, *orders.values()])
+        if len(order) <= MOST and (again := typed_again(order, len(views))):
+            piles = ((name, parts[name][contest.id].name if contest else name, own) for name, own in orders.items())
+            at, both = _both(again, _in_turn(piles))
+            found = say(
+                "第{second}张起的{count}张票，和 {other} 第{first}张起的依次相同（个别几张不同），不像巧合："
+                "可能又录了一遍",
+                **both,
+            )
+            told = error if again.certain else warning
+            problems.append(told(COPY, at.pile, found, _unless_other_rows(election, at.part)))
+    return (errors_among(problems) or problems)[:1]
+
+
+def _edited_across(election: Election, parts: Parts) -> Iterator[Problem]:
+    """Warn of rows of one part that stand in another but for some edited ones, in a contest or in all (T322)."""
+    views = _views(election, parts)
     for orders in (orders for orders in views if len(orders) > 1 and sum(map(len, orders.values())) <= MOST):
         if again := pasted_with_edits([*orders.values()], len(views)):
             at, both = _both(again, _in_turn((name, name, order) for name, order in orders.items()))

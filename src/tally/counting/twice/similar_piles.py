@@ -5,6 +5,7 @@ So a thousand piles are not compared half a million times.
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Sequence
 from functools import lru_cache
 
@@ -15,6 +16,8 @@ Keys = npt.NDArray[np.uint64]
 Whole = npt.NDArray[np.int64]
 
 _FEW = 8  # places at which a key may stand and still lead from one pile to another
+_STRETCHES, _LONG = 3, 16  # of a pile's beginning that are looked up whole, and the most ballots of each
+_CHANGES = 3  # of pattern from ballot to ballot
 _MOST_KEYS = 1 << 21  # of more the smallest are looked at: those of a copy are small too
 _ODD = (0x9E3779B97F4A7C15, 0xC2B2AE3D27D4EB4F, 0x165667B19E3779F9)
 _SPAN = 1 << 13  # more than twice the places that a pile has
@@ -85,6 +88,24 @@ def sharing(found: Keys, piles: Whole) -> list[tuple[int, int]]:
     pairs, votes = np.unique(piles[first] * len(number) + piles[second], return_counts=True)
     enough = 4 * votes >= np.minimum(number[pairs // len(number)], number[pairs % len(number)])
     return [(pair // len(number), pair % len(number)) for pair in pairs[enough].tolist()]
+
+
+def in_crowds(orders: Sequence[npt.NDArray[np.uint32]]) -> list[tuple[int, int]]:
+    """Return piles that begin alike, or have the same ballots, with so many others that their keys pass for common;
+    each behind the first of these. Else the more often a pile were given, the less would be said.
+
+    >>> pile = np.arange(20, dtype=np.uint32)
+    >>> in_crowds([pile] * 8), in_crowds([pile + 1, *[pile] * 9])[:2]
+    ([], [(1, 2), (1, 3)])
+    """
+    crowds: dict[tuple[int, bytes], list[int]] = defaultdict(list)
+    for at, order in enumerate(orders if len(orders) > _FEW else ()):
+        beginning = order[: _STRETCHES * _LONG]
+        views = (np.sort(order), beginning, *np.array_split(beginning, _STRETCHES))  # a changed cell spoils one stretch
+        for nth, view in enumerate(views):
+            if np.count_nonzero(np.diff(view)) >= _CHANGES:  # teams of one mind are alike by nature
+                crowds[nth, view.tobytes()].append(at)
+    return sorted({(first, other) for first, *others in crowds.values() if len(others) >= _FEW for other in others})
 
 
 def _of_two(piles: Whole, found: Keys) -> tuple[Whole, Whole, Whole]:

@@ -11,7 +11,7 @@ from tally.counting.canvass import Canvass, ContestResult, Pile
 from tally.counting.patterns import order_of
 from tally.counting.slips.twin_columns import columns_again
 from tally.counting.twice.counted_again import counted_again
-from tally.counting.twice.edited_copy import edited_copies
+from tally.counting.twice.edited_copy import edited_copies, same_heaps
 from tally.counting.twice.equal_figures import equal_at_an_end, is_odd, nearly_equal
 from tally.counting.twice.piles_twice import is_distinct
 from tally.counting.twice.rows_twice import COPY
@@ -43,7 +43,8 @@ def like_piles(canvass: Canvass) -> Iterator[Problem]:
         sheets = [pile for pile in result.piles if not pile.seen]
         yield from [*_nearly_equal(result.piles)] or [*_not_typed_over(sheets)] or islice(_counted_again(result), 1)
         yield from _without_its_crosses(result.piles)
-        yield from islice(chain(_edited(result), _same_heaps(result, typed_singly(canvass, result))), 1)
+        singly = typed_singly(canvass, result)
+        yield from islice(chain(_edited(result), _same_heaps(result, singly), _same_rows(result, singly)), 1)
     if not any(one.code == "T883" for one in canvass.remarks):
         yield from islice(_column_again(results), 1)
 
@@ -120,6 +121,14 @@ def _same_heaps(result: ContestResult, singly: Sequence[Pile]) -> Iterator[Probl
         if told and (first := known.setdefault(tuple(sizes), name)) != name:
             found = say("各行的张数与 {first} 的一行行相同：可能是另存以后没有改张数", first=first)
             yield warning(COPY, name, found, _LOOK_AGAIN)
+
+
+def _same_rows(result: ContestResult, singly: Sequence[Pile]) -> Iterator[Problem]:
+    """Ask about a pile with 张数 whose rows are another's, but for one or two of these figures."""
+    piles = {one.name: order_of(one.marks) for one in result.piles if one.marks is not None and one not in singly}
+    for first, second in same_heaps([*piles.values()]):
+        found = say("各行的符号与 {first} 的相同，张数至多两行不同：可能是另存以后只改了几格", first=[*piles][first])
+        yield warning(COPY, [*piles][second], found, _LOOK_AGAIN)
 
 
 def _column_again(results: Sequence[ContestResult]) -> Iterator[Problem]:

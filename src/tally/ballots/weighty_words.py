@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import re
 from itertools import islice
 
 from tally.domain.regex import regex
+from tally.domain.text_width import quoted
 
 _UNDOES = regex("录[反错串]|[漏错多少][录计]|剔除|作废|存疑|退出|不再[作参是]|对调|未录|未盖")
 _COUNTS = regex(r"[\d两二三四五六七八九十几]\s*(张|号?票)|另有|迟到|更正|应[为是]|^(备?注|说明)[:：]")
@@ -26,6 +28,17 @@ def shortened(text: str, length: int) -> str:
     lost = (one[0] for one in clauses if one.end() > half and one.start() < len(text) - half)
     middle = islice((clause for clause in lost if weight(clause) == UNDOES), 2)
     return text if len(text) <= length else "…".join((text[:half], *middle, text[-half:]))
+
+
+def telling(text: str) -> str:
+    """Return a line of a text: its beginning, or else a later sentence that takes something back.
+
+    >>> telling("照原票录入。" * 9 + "两列录反了。以上"), telling("两列录反了。以上")
+    ('…两列录反了', '两列录反了。以上')
+    """
+    line = quoted(text)
+    lost = (one for one in re.split("[。；;\n]", text[:_A_SPEECH]) if weight(one) == UNDOES and one not in line)
+    return next((f"…{quoted(one)}" for one in lost), line) if weight(line) < UNDOES else line
 
 
 def bears_on_the_count(name: str) -> bool:

@@ -44,8 +44,13 @@ def strangers(canvass: Canvass) -> tuple[Problem, ...]:
         return ()
     table = StrokeTable.of(election.folder, election.stroke_file)
     tried = _TRIED if election.roster is None else _AGAINST_A_ROSTER
+    known = {result.contest.id: _known(result, election) for result in canvass.results}
     found = (
-        (result, name, nearest(name, _known(result, election, name), table) if at < tried else ())
+        (
+            result,
+            name,
+            nearest(name, [one for one in known[result.contest.id] if one != name], table) if at < tried else (),
+        )
         for at, (result, name) in enumerate(written)
     )
     return tuple(_stranger(*name, election) for name in (_once(found) if election.roster is None else found))
@@ -126,15 +131,12 @@ def _unknown(result: ContestResult, election: Election) -> Iterator[str]:
             yield name
 
 
-def _known(result: ContestResult, election: Election, name: str) -> list[str]:
+def _known(result: ContestResult, election: Election) -> list[str]:
     if election.roster is not None:
         return sorted({person.name for people in election.roster.values() for person in people})
     votes, spellings = (result.count.write_ins, result.count.spellings) if result.count else ({}, {})
     others = map(spellings.__getitem__, nlargest(_TRIED, spellings, lambda key: (votes.get(key, 0), key)))
-    return [
-        *(candidate.name for candidate in result.contest.candidates),
-        *sorted(other for other in others if other != name),
-    ]
+    return [*(candidate.name for candidate in result.contest.candidates), *sorted(others)]
 
 
 def _stranger(result: ContestResult, name: str, near: Sequence[Near], election: Election) -> Problem:

@@ -21,6 +21,7 @@ _ONCE = say(
     "来不及的，抽查原票：tally audit"
 )
 _PILES = _RULINGS = 12  # that are named
+_WRITTEN = 50  # people written in who are listed; more would push the result off the screen
 _OF_A_RULING = ("contest", "file", "column", "read_as", "by", "reason")
 _NUMERALS = regex(r"[\d一二三四五六七八九十百]")
 _SLIP = 10  # one ballot in so many: fewer may be dragged, pasted or mistyped without a trace
@@ -120,7 +121,12 @@ def figures(contest: ContestView, translate: Translate) -> list[str]:
     )
     lines = [candidates]
     if contest.write_ins:
-        lines += ["", table(_words(WRITE_INS, translate), contest.write_ins, ("number", "name", "approve", "outcome"))]
+        decided = (at for at, line in enumerate(contest.write_ins, 1) if line.outcome)
+        shown = contest.write_ins[: max(_WRITTEN, *decided, 0)]  # they stand by their votes
+        lines += ["", table(_words(WRITE_INS, translate), shown, ("number", "name", "approve", "outcome"))]
+        if rest := contest.write_ins[len(shown) :]:
+            more = say("……另有{count}人，各得{votes}票或更少（--json 列全）", count=len(rest), votes=rest[0].approve)
+            lines.append(more.render(translate))
     return [*lines, "", *contest.decision]
 
 

@@ -52,8 +52,11 @@ def more_void(grid: Grid, piles: Sequence[Pile], election: Election) -> Iterator
             found = say("表里写着“{text}”，录入的票里至多{count}张无效", text=text, count=most)
             yield warning("T857", grid.place(), found, REMEDY)
             return
-    of_all = (note for note in notes if all(told) or (not _OF_A_PART.search(note) and _stands_once(grid, note)))
-    said = [noted for note in of_all if (noted := _void_noted(note, piles))[0]] if own else _of_its_own(notes, piles)
+    of_void = [(note, noted) for note in notes if (noted := _void_noted(note, piles))[0]] if own else []
+    of_all = (
+        noted for note, noted in of_void if all(told) or (not _OF_A_PART.search(note) and _stands_once(grid, note))
+    )
+    said = [*of_all] if own else _of_its_own(notes, piles)
     if len({void for _, void in said}) == 1 == len(piles) and said[0][1] < (least := int(surely_void(piles[0]).sum())):
         found = say("表里写着“{text}”，录入的票里有{count}张无效", text=said[-1][0], count=least)
         yield warning("T857", grid.place(), found, REMEDY)

@@ -20,6 +20,7 @@ from tally.ballots.form_headings import ACCOUNT
 from tally.ballots.headings import HINTS, NEVER_READ, folded, is_write_in
 from tally.ballots.layouts.layout import kind_of
 from tally.ballots.layouts.tally_blocks import blocks_of, is_label
+from tally.ballots.notes.addresses import without_addresses
 from tally.ballots.notes.plain_rows import standing_out
 from tally.ballots.remarks import BLANK_BALLOT, Pile
 from tally.ballots.rulings import COLUMNS, PICTURE, holds_rulings
@@ -76,6 +77,7 @@ class Unused:
 
 def whole_sheet(grid: Grid, own: Sequence[str], *, a_list: bool = False) -> Iterator[Unused]:
     """Yield the rows of a sheet of which nothing is counted; of an entry workbook's cover, what people have added."""
+    grid = without_addresses(grid)
     filled = np.flatnonzero(grid.codes.any(axis=0))
     rows = [_texts(grid, grid.codes[:, row]) for row in _ends(filled)]
     if any(texts[0].endswith(HELP[0]) for texts in rows if texts):

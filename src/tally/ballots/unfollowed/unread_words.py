@@ -17,6 +17,7 @@ from tally.ballots.ballot_columns import NUMBER_HEADING, REMARK_HEADING, VOID_HE
 from tally.ballots.ballot_numbers import number_key
 from tally.ballots.form_headings import noted_columns
 from tally.ballots.headings import BOOKKEEPING, HEADER_WITHIN, folded, is_write_in
+from tally.ballots.notes.addresses import without_addresses
 from tally.ballots.remarks import (
     BLANK_BALLOT,
     Cell,
@@ -36,7 +37,7 @@ from tally.ballots.unfollowed.noted_marks import other_marks
 from tally.ballots.unfollowed.noted_numbers import of_spare_ballots, other_numbers
 from tally.ballots.unfollowed.pointed_notes import points, texts_around
 from tally.ballots.unfollowed.routine_words import is_routine, objects
-from tally.ballots.weighty_words import weight
+from tally.ballots.weighty_words import telling, weight
 from tally.domain.election import Contest
 from tally.domain.legend import fold
 from tally.domain.message import Message, say
@@ -127,7 +128,8 @@ def unread_words(
             or (bool(own) and not other and not gone and text not in headings and _is_unknown(text, piles, own))
         )
 
-    around = _notes(texts_around(grid, piles if tables else ()), _standing(contests), wide=bool(own))
+    rows = texts_around(grid, piles) if tables else texts_around(without_addresses(grid, nameless=True), ())
+    around = _notes(rows, _standing(contests), wide=bool(own))
     lone = {cell: text for cell, text in around if is_note(text) and not of_spare_ballots(grid, cell, text)}
     read = {cell for pile in piles for cell in pile.beside(lone)} if tables and lone else ()
     cells |= {cell: text for cell, text in lone.items() if cell not in read}
@@ -254,12 +256,12 @@ def of_votes(text: str, contests: Sequence[Contest], written: set[str]) -> bool:
     bare = fold(text)
     if len(text) > _LONGEST or text in (NUMBER_HEADING, VOID_HEADING, BLANK_BALLOT):
         return False
-    if is_settled(text) or any(name in bare for name in written):
+    if bare in written or is_settled(text):
         return False
     rest = re.sub(_NO_VOTES, "", bare)
-    if re.fullmatch(_CORRECTS, bare) or re.search(_ADDS, rest) or (re.search(_SOME, rest) and says_void(rest)):
-        return True
-    return re.search(_CHANGES, bare) is not None and any(fold(name) in bare for name in _standing(contests))
+    adds = re.fullmatch(_CORRECTS, bare) or re.search(_ADDS, rest) or (re.search(_SOME, rest) and says_void(rest))
+    changes = re.search(_CHANGES, bare) and any(fold(name) in bare for name in _standing(contests))
+    return bool(adds or changes) and not any(name in bare for name in written)
 
 
 def _standing(contests: Sequence[Contest]) -> list[str]:
@@ -270,7 +272,7 @@ def not_followed(grid: Grid, cells: dict[Cell, str], margins: Sequence[str] = ()
     """Quote some cells, and texts of the page's margins, in one warning; `--verbose` has the rest."""
     if not cells and not margins:
         return []
-    first = {quoted(text): cell for cell, text in sorted(cells.items(), reverse=True)}
+    first = {telling(text): cell for cell, text in sorted(cells.items(), reverse=True)}
     order = sorted(first, key=lambda text: (len(first) > _NAMED and -weight(text), first[text]))
     shown: tuple[str | Message, ...] = tuple(f"{address(*first[text])}“{text}”" for text in order[:_NAMED])
     if len(first) > _NAMED:  # the first few may be harmless

@@ -1,0 +1,44 @@
+"""Lists of staff or electors that tell where people live and how they are reached (通讯录).
+
+What else a workbook holds is shown on a screen that may be the hall's. These cells bear on no count.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from tally.ballots.headings import HEADER_WITHIN, folded
+from tally.ballots.weighty_words import weight
+from tally.domain.regex import regex
+from tally.names.normalise import name_key
+from tally.sheets.grid import Grid
+
+_PRIVATE = regex(
+    "(家庭|现|居|联系|通讯|户籍)?[住地]址|(联系|办公|家庭)?(电话|手机)(号码?)?|联系方式|(身份证|银行卡)(号码?)?"
+)  # headings
+_A_NAME = regex(r"[^\W\d]{2,4}|[^\W\d]{1,8}·[^\W\d]{1,8}")
+_MOST = 2000  # rows
+
+
+def without_addresses(grid: Grid, *, nameless: bool = False) -> Grid:
+    """Return a sheet without such cells in people's rows, but for words that may bear on the count. A `nameless` one
+    has no names either where nothing else is left of their rows."""
+    if not (rows := [*_of_people(grid)]):
+        return grid
+    codes = grid.codes.copy()
+    for row, name, private in rows:
+        codes[[at for at in private if not weight(grid.text(row, at))], row] = 0
+        words = sum(not grid.texts[code].isdecimal() for code in codes[:, row] if code)
+        if nameless and words == 1 and not weight(grid.text(row, name)):
+            codes[name, row] = 0
+    return replace(grid, codes=codes)
+
+
+def _of_people(grid: Grid) -> Iterator[tuple[int, int, list[int]]]:
+    """Yield each person's row with the column of the name, and the columns that are nobody's business."""
+    for head in grid.rows_with(lambda text: folded(text) == "姓名", HEADER_WITHIN, digits=False)[:1]:
+        headings = [*map(folded, grid.row_texts(head))]
+        name, private = headings.index("姓名"), [at for at, text in enumerate(headings) if _PRIVATE.fullmatch(text)]
+        rows = range(head + 1, min(grid.rows, _MOST)) if private else ()
+        yield from ((row, name, private) for row in rows if _A_NAME.fullmatch(name_key(grid.text(row, name))))

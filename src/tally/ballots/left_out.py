@@ -10,12 +10,13 @@ from functools import cache
 
 import numpy as np
 
+from tally.ballots.ballot_columns import NUMBER_HEADING
 from tally.ballots.ballot_file import accompanies
 from tally.ballots.by_hand.cover_figures import against_cover
 from tally.ballots.by_hand.figures import noted_for_each
 from tally.ballots.by_hand.results import is_of_an_earlier_vote
 from tally.ballots.by_hand.which_ballots import may_state, other_result, other_statements
-from tally.ballots.headings import COVER
+from tally.ballots.headings import COVER, HEADER_WITHIN
 from tally.ballots.layouts.layout import kind_of, stands
 from tally.ballots.notes.in_names import withdrawn_in_list
 from tally.ballots.notes.own_words import headless, other_cover
@@ -108,7 +109,7 @@ def _by_hand(grids: Sequence[Grid], election: Election, counted: Callable[[], Se
 
 def _not_named(grid: Grid, election: Election, counted: Callable[[], Sequence[AnyPile]]) -> Iterator[Problem]:
     parts = parts_beside(grid, election)
-    if like_ballots(parts, grid.place(), grid.sheet) or looks_like_rulings(grid):
+    if like_ballots(parts, grid.place(), grid.sheet) or looks_like_rulings(grid) or (not parts and _of_others(grid)):
         remedy = say("是这次选举的票的，也写在 tally count 后面；是裁定的，改名为“裁定”")
         yield warning("T879", grid.place(), say("这张工作表像是选票或裁定，没有写明要计，没有读入"), remedy)
     elif not parts:
@@ -120,6 +121,12 @@ def _not_named(grid: Grid, election: Election, counted: Callable[[], Sequence[An
         undoing = grid.told(lambda text: len(text) > _A_LABEL and weight(text) == UNDOES)
         cells = np.argwhere(undoing[grid.codes]).tolist()
         yield from not_followed(grid, {(row, column): grid.text(row, column) for column, row in cells})
+
+
+def _of_others(grid: Grid) -> bool:
+    """Whether a sheet has ballots under 票号 and the names of people who stand in no contest here."""
+    heads = grid.rows_with(NUMBER_HEADING.__eq__, HEADER_WITHIN, digits=False)[:1]
+    return any(sum(map(is_likely_name, grid.row_texts(row))) > 2 and grid.codes[:, row + 1 :].any() for row in heads)
 
 
 def _notes(grid: Grid, election: Election, piles: Sequence[AnyPile]) -> Iterator[Problem]:

@@ -62,7 +62,8 @@ def look_like_ballots(
         # A list of errors names candidates beside 票号, like a form whose headings nobody understands.
         unread = all(part.layout == "form" and part.grid is None for part in parts)
         reading.aside += [grid] if unread else []
-        for part, problem in like_ballots(parts, shown, name, first):
+        misnamed = like_ballots(parts, shown, name, first)
+        for part, problem in misnamed:
             first = first or name
             within_it = Reading()
             read_part(part, place(shown, name), len(parts), election, within_it)
@@ -73,8 +74,8 @@ def look_like_ballots(
             reading.refused.add(part.contest.id)
         if is_sum(name) and any(part.tallied for part in parts):
             sums.append(name)
-        elif not unread:
-            reading.figures.append(grid)
+        elif not unread and not (misnamed and first != name and all(part.grid is not None for part in parts)):
+            reading.figures.append(grid)  # one sheet that is refused as ballots does for all like it
     return sums
 
 

@@ -37,6 +37,7 @@ def leave(
     from tally.records.beside.other_folders import other_folders
     from tally.records.publish import publish
     from tally.records.questions.look_first import look_first
+    from tally.records.questions.withheld_approvals import not_asked_again
     from tally.records.second_thoughts import second_thoughts
     from tally.records.store import outside
 
@@ -62,7 +63,7 @@ def leave(
     for sentence in _despite_two_entries(canvass, record, thoughts) if record["entry"] == "double" else ():
         console.note(sentence)
     show_unused(console, (*not_made_use_of(canvass, thoughts, record), *beside_candidates(canvass.election)))
-    console.tell((*canvass.remarks, *remarks))
+    console.tell((*not_asked_again(canvass, thoughts), *remarks))
     unsaid(console, canvass.remarks)
     if not console.quiet:
         console.tell((*thoughts, *doubts))
@@ -75,13 +76,13 @@ def _despite_two_entries(canvass: Canvass, record: Mapping[str, Any], said: Sequ
     that may be a copy must not take away what a single one would be told."""
     from tally.documents.screen import close_seats
     from tally.double_entry.copied_entry import of_one_origin
-    from tally.records.questions.look_first import look_first
+    from tally.records.questions.look_first import contrary_ballots, look_first
     from tally.records.questions.other_readings import printed_as_listed
 
     files = ([one["path"] for one in record["inputs"] if one["role"] == role] for role in ("ballots", "second"))
     if copied := [*of_one_origin(canvass.election.folder, *files)]:
         return [*copied, *close_seats(record), *look_first(canvass, said)]
-    return [*printed_as_listed(canvass)]
+    return [*printed_as_listed(canvass), *contrary_ballots(canvass)]
 
 
 def show_unused(console: Console, unused: Iterable[Unused]) -> None:

@@ -57,7 +57,7 @@ def try_count(
     from tally.records.questions.fewer_ballots import is_of_a_folder
     from tally.records.questions.look_first import look_first
     from tally.records.questions.part_of_the_hall import more_than_the_hall, part_of_the_hall
-    from tally.records.questions.withheld_approvals import is_of_bare_names
+    from tally.records.questions.withheld_approvals import is_of_bare_names, not_asked_again
     from tally.records.second_thoughts import second_thoughts
 
     others = [*(("collected", one) for one in collected or ()), *(("second", one) for one in second)]
@@ -90,9 +90,7 @@ def try_count(
     later = (replace(one, remedy=_BARE_NAMES) if is_of_bare_names(one) else one for one in thoughts)
     strange += (*found.doubts, *(one for one in later if (one.code, one.found.values.get("name")) not in asked))
     legends = [] if legend else [*_other_legends(canvass, paths[0], typed.with_seats(found.seats))]
-    remarks = [one for one in canvass.remarks if not is_of_a_folder(one.code, one.place)]
-    if any(one.remedy is _BARE_NAMES for one in strange):  # which says why nobody written in has a vote
-        remarks = [one for one in remarks if one.code != "T683"]
+    remarks = [one for one in not_asked_again(canvass, strange) if not is_of_a_folder(one.code, one.place)]
     if console.as_json:
         kept = (one for one in record["problems"] if not is_of_a_folder(one["code"], one["place"]))
         said = [*kept, *(one.as_json() for one in (*legends, *strange))]

@@ -73,7 +73,9 @@ def of_more_ballots(grids: Sequence[Grid], piles: Sequence[AnyPile], election: E
 
 def is_read(grid: Grid, piles: Sequence[AnyPile]) -> bool:
     """Whether some of the piles stand in a sheet."""
-    return any(pile.name == grid.file or f"{pile.name} › ".startswith(f"{grid.place()} › ") for pile in piles)
+    where = grid.place()
+    wholes, within = (grid.file, where), f"{where} › "  # asked for every sheet and every pile
+    return any(pile.name in wholes or pile.name.startswith(within) for pile in piles)
 
 
 def of_a_third_team(noted: Noted, pile: AnyPile) -> bool:

@@ -16,7 +16,7 @@ from tally.domain.election import Contest
 from tally.domain.problem import Problem, errors_among
 from tally.sheets.grid import Grid
 
-_OF_ITS_LOOKS = {"T807": "T806", "T882": "T801"}  # a warning, and the refusal that says more of the same cell
+_OF_ITS_LOOKS = {"T807": ("T806",), "T882": ("T801", "T802")}  # a warning, and refusals that say more of its cells
 _MOSTLY_EMPTY = "T875"  # as cells seem whose values are lost
 _MIXED = "T685"  # where the contests cannot be parted, each seems to lack people
 _OF_A_COUNT = "T378"  # what a tally sheet cannot prove matters once it is counted
@@ -37,11 +37,12 @@ def traced(sheet: Grid, contests: Sequence[Contest], problems: Sequence[Problem]
 
 
 def once_a_cell(problems: Sequence[Problem]) -> list[Problem]:
-    """Mark the warning of a comment or a colour where its only cell is refused for the same."""
-    refused = {(one.code, one.place) for one in errors_among(problems)}
-    return [
-        replace(one, follows=True)
-        if (_OF_ITS_LOOKS.get(one.code), one.place) in refused and one.found.values.get("count", 1) == 1
-        else one
-        for one in problems
-    ]
+    """Mark the warning of comments or colours whose first cell, and as many as it counts, are refused for the same."""
+    errors = errors_among(problems)
+    refused = {code: {one.place for one in errors if one.code in by} for code, by in _OF_ITS_LOOKS.items()}
+
+    def is_refused(one: Problem) -> bool:
+        cells = refused.get(one.code, ())
+        return one.place in cells and one.found.values.get("count", 1) in (1, len(cells))
+
+    return [replace(one, follows=True) if is_refused(one) else one for one in problems]

@@ -90,7 +90,8 @@ def _cut(marks: Marks, sums: npt.NDArray[np.int64], widest: npt.NDArray[np.int64
     parts = marks[:, first:last], np.delete(marks, np.s_[first:last], axis=1)
     if len(astray) == 2 and any(_was_laid_aside(part, marks) for part in parts):  # those for one of two rivals
         return None
-    return None if any(in_heaps(part, 0, 3) or _is_one_heap(part) for part in parts) else (first, last, astray)
+    explained = (in_heaps(part, 0, 3) or _is_one_heap(part) or _has_only_crosses(part) for part in parts)
+    return None if any(explained) else (first, last, astray)
 
 
 def _favourite_moved(some: Team, rest: Team, astray: Sequence[int]) -> bool:
@@ -106,6 +107,13 @@ def _evidence(ahead: npt.NDArray[np.int64], first: int, last: int) -> int:
 
 def _is_one_heap(marks: Marks) -> bool:
     return bool(10 * np.unique(marks, axis=1, return_counts=True)[1].max() > 9 * marks.shape[1])
+
+
+def _has_only_crosses(marks: Marks) -> bool:
+    """Whether nine ballots of ten are mostly empty and approve nobody: that has a warning of its own (T875, T888)."""
+    empty = np.count_nonzero(marks == Mark.ABSTAIN, axis=0)
+    bare = (len(marks) < 2 * empty) & (empty < len(marks)) & ~(marks == Mark.APPROVE).any(axis=0)
+    return bool(10 * np.count_nonzero(bare) >= 9 * marks.shape[1])
 
 
 def _was_laid_aside(part: Marks, whole: Marks) -> bool:

@@ -16,7 +16,15 @@ _SLIPS = ("T322", "T875", "T876", "T880", "T881", "T883", "T888")
 
 def is_told(pile: Pile, canvass: Canvass, said: Sequence[Problem]) -> bool:
     """Whether a slip was named in a pile already: one slip leaves several traces, and gets one message."""
-    return any(one.code in _SLIPS and one.place.startswith(pile.name) for one in (*canvass.remarks, *said))
+    places = [one.place for one in (*canvass.remarks, *said) if one.code in _SLIPS]
+    return any(f"{where} › ".startswith(f"{pile.name} › ") for where in places)  # 组1 is not told of with 组10
+
+
+def seemingly_unmarked(canvass: Canvass, result: ContestResult) -> set[str]:
+    """Return the names of the piles of which it was said that their empty cells seem to be approvals (T875)."""
+    told = (one.place for one in canvass.remarks if one.code == "T875")
+    names = {name for where in told for name in (where, place(where, result.contest.office))}
+    return names & {pile.name for pile in result.piles}
 
 
 def votes_of(count: Count) -> Votes:

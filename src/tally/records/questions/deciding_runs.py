@@ -16,7 +16,14 @@ from tally.counting.slips.slid_column import slid_column
 from tally.domain.legend import Mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
-from tally.records.questions.at_stake import concerned, is_told, typed_singly, votes_of, within_reach
+from tally.records.questions.at_stake import (
+    concerned,
+    is_told,
+    seemingly_unmarked,
+    typed_singly,
+    votes_of,
+    within_reach,
+)
 
 
 def deciding_runs(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Problem]:
@@ -24,7 +31,9 @@ def deciding_runs(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Problem
     for result in canvass.results:
         told = {pile.name for pile in result.piles if pile.marks is not None and is_told(pile, canvass, said)}
         singly = replace(result, piles=tuple(typed_singly(canvass, result)))
-        asked = (one for one in chain(_slides(singly), _of_contest(singly), _leaps(result)) if one.place not in told)
+        unmarked = seemingly_unmarked(canvass, result)  # beside these, any run of approvals looks rare
+        sound = replace(singly, piles=tuple(pile for pile in singly.piles if pile.name not in unmarked))
+        asked = (one for one in chain(_slides(singly), _of_contest(sound), _leaps(result)) if one.place not in told)
         yield from islice(asked, 1)
 
 

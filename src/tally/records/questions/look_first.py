@@ -7,7 +7,7 @@ makes just such a ballot, and marks that are filled down just such a stretch: th
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Container, Iterator, Sequence
 from functools import reduce
 from itertools import chain, islice
 
@@ -53,18 +53,37 @@ def look_first(canvass: Canvass, said: Sequence[Problem], *, whole: bool = True)
     yield from printed_as_listed(canvass)
     for one in (one for one in canvass.remarks if one.code == DECLARED and "piles" not in one.found.values):
         yield say("{found}。核对过的不是这一处的，宣布以前对照原票。", found=one.found)
+    numbered = {one.place for one in said if "numbers" in one.found.values}
     said = [one for one in said if "numbers" not in one.found.values]  # a word on single ballots hides no stretch
     for result in canvass.results:
         yield from warnings_that_decide(canvass, result)
         looks = (equal_piles, tidy_stretches, _unlike)
         yield from islice(chain(ranked_figures(result), *(look(canvass, result, said) for look in looks)), 1)
         yield from (*spare_crosses(result), *crosses_left_out(result))
-        yield from _odd_ballots(result, whole=whole)
+        yield from _odd_ballots(result, numbered, whole=whole)
 
 
-def _odd_ballots(result: ContestResult, *, whole: bool) -> Iterator[Message]:
+def contrary_ballots(canvass: Canvass) -> Iterator[Message]:
+    """Yield the few ballots whose signs seem reversed, where they decide. Two entries may agree on them because the
+    cells of one were pasted into the other, which leaves no trace."""
+    for result in canvass.results:
+        if names := _concerned(result, (Why.CONTRARY,)):
+            ballots = say("{text}，{word}", text=_some(result, (Why.CONTRARY,), _HANDFUL), word=_KINDS[Why.CONTRARY][0])
+            yield _first_these(result, ballots, names)
+
+
+def _first_these(result: ContestResult, ballots: Message, names: Sequence[str]) -> Message:
+    return say(
+        "先看这几张{office}选票：{ballots}；要是录错了，关系到{names}是否当选。",
+        office=result.contest.office,
+        ballots=ballots,
+        names=names,
+    )
+
+
+def _odd_ballots(result: ContestResult, numbered: Container[str], *, whole: bool) -> Iterator[Message]:
     """Yield the kinds that decide, each by itself or else all together. Only beside a single one is there room to say
-    which slip it looks like: people are waiting."""
+    which slip it looks like: people are waiting. In the `numbered` piles ballots were named already."""
     deciding: dict[tuple[Why, ...], Message] = {
         (why,): what for why, (what, _) in _KINDS.items() if _concerned(result, (why,))
     }
@@ -76,16 +95,15 @@ def _odd_ballots(result: ContestResult, *, whole: bool) -> Iterator[Message]:
         deciding[together] = say("各有各的反常，单看哪一种都不改变结果")
     if deciding:
         names = tuple(sorted({name for kinds in deciding for name in _concerned(result, kinds)}))
+        # The oddest have a question of their own, which is asked only where they decide alone.
+        misread = withholding(result, (Why.MISREAD,))
+        if 0 < len(misread) <= _A_RUN and all(one.pile not in numbered for one in misread):
+            deciding = {(Why.MISREAD,): say("与别的票大不相同"), **deciding}
         if len(deciding) > _TOLD_APART or (len(deciding) > 1 and result.piles[1:]):  # each pile is gone through once
             deciding = {tuple(chain(*deciding)): say("有多选、少选、弃权或无效的")}
         most = None if whole else _HANDFUL // len(deciding)
         parts = (say("{text}，{word}", text=_some(result, kinds, most), word=what) for kinds, what in deciding.items())
-        yield say(
-            "先看这几张{office}选票：{ballots}；要是录错了，关系到{names}是否当选。",
-            office=result.contest.office,
-            ballots=reduce(lambda first, then: say("{first}；{then}", first=first, then=then), parts),
-            names=names,
-        )
+        yield _first_these(result, reduce(lambda one, then: say("{first}；{then}", first=one, then=then), parts), names)
 
 
 def _concerned(result: ContestResult, kinds: Sequence[Why]) -> tuple[str, ...]:

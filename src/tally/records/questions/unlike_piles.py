@@ -8,9 +8,9 @@ where others would be elected had the pile been like the rest, or two of its col
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Sequence
-from functools import reduce
-from itertools import chain, islice
+from collections.abc import Iterator, Mapping, Sequence
+from functools import partial, reduce
+from itertools import chain, groupby, islice
 from math import comb, isqrt
 from operator import add
 
@@ -21,7 +21,15 @@ from tally.domain.count import Count
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
-from tally.records.questions.at_stake import Votes, concerned, decided_by, is_told, votes_of, within_reach
+from tally.records.questions.at_stake import (
+    Votes,
+    concerned,
+    decided_by,
+    is_told,
+    seemingly_unmarked,
+    votes_of,
+    within_reach,
+)
 
 _MOST = 4096  # ballots that people would look through again
 _NEAR_THE_LINE = 4  # candidates whose figures may decide
@@ -34,14 +42,14 @@ _REMEDY = say("抽几张票对照这一摞的表头和各列（只有两摞的�
 
 def unlike_piles(canvass: Canvass) -> Iterator[Problem]:
     """Ask about one pile of each contest whose approvals, abstentions or void ballots are beyond chance (T880)."""
-    unmarked = {remark.place for remark in canvass.remarks if remark.code == "T875"}
     if not any(remark.code in _TOLD for remark in canvass.remarks):
         for result in canvass.results:
+            unmarked = seemingly_unmarked(canvass, result)
             if any(pile.name in unmarked and _lacks_all_approvals(pile, result) for pile in result.piles):
                 continue
             if (whole := result.count) and len(result.piles) > 1 and whole.ballots <= _MOST:
                 piles = sorted(result.piles, key=lambda pile: pile.count.valid)  # of two, the lesser is the odd one
-                asks = (_approvals, _overvotes, _abstentions, _all_void)
+                asks = (_approvals, _overvotes, partial(_abstentions, likes=_by_crosses(result)), _all_void)
                 asked = (one for pile in piles for ask in asks for one in ask(result, whole, pile))
                 last = (one for pile in piles for one in _approvals(result, whole, pile, alone_right=True))
                 yield from islice(chain(asked, last), 1)
@@ -133,16 +141,25 @@ def _overvotes(result: ContestResult, whole: Count, pile: Pile) -> Iterator[Prob
         yield warning("T880", pile.name, found, _REMEDY)
 
 
-def _abstentions(result: ContestResult, whole: Count, pile: Pile) -> Iterator[Problem]:
+def _has_crosses(count: Count) -> bool:
+    return any(who.oppose for who in count.candidates)
+
+
+def _by_crosses(result: ContestResult) -> dict[bool, Count]:
+    """Return the sum of the piles in which anybody is opposed, and that of the others."""
+    counts = sorted((pile.count for pile in result.piles), key=_has_crosses)
+    return {opposed: reduce(add, some) for opposed, some in groupby(counts, _has_crosses)}
+
+
+def _abstentions(result: ContestResult, whole: Count, pile: Pile, likes: Mapping[bool, Count]) -> Iterator[Problem]:
     """Ask where most of a pile has nothing for somebody, or some ballots for him alone while seats stay unused: empty
     cells are so rare that a handful of ballots tells."""
     own, tries = pile.count.valid, _NEAR_THE_LINE * len(result.piles)
     empty, unused = sum(who.abstain for who in pile.count.candidates), _unused(result, pile.count)
-    opposed = any(who.oppose for who in pile.count.candidates)
+    opposed = _has_crosses(pile.count)
     # Where names are written out, all others abstain: such piles are held against their like alone, unless a seat is
     # unused on every ballot.
-    likes = (one.count for one in result.piles if any(who.oppose for who in one.count.candidates) == opposed)
-    alike = reduce(add, likes) if opposed or unused < own else whole
+    alike = likes[opposed] if opposed or unused < own else whole
     for at, (here, everywhere) in enumerate(zip(pile.count.candidates, alike.candidates, strict=True)):
         alone = 3 * here.abstain > 2 * empty and here.abstain <= 2 * unused
         many = 2 * here.abstain >= max(0 if alone else own, everywhere.abstain) and not _LAID_ASIDE.search(pile.name)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from itertools import takewhile
 
 from tally.ballots.ballot_numbers import in_short
@@ -11,7 +11,7 @@ from tally.counting.canvass import Canvass, ContestResult
 from tally.counting.slips.why_withheld import Why
 from tally.domain.message import say
 from tally.domain.problem import Problem, place, warning
-from tally.records.questions.at_stake import Votes, concerned, decided_by, is_told, votes_of
+from tally.records.questions.at_stake import Votes, concerned, decided_by, is_told, seemingly_unmarked, votes_of
 from tally.records.questions.withholding import at_most, hanging_on, withholding
 from tally.rules.candidate_surplus import has_withdrawn
 
@@ -29,6 +29,7 @@ _EACH_BY_ITSELF = (
     Why.GAINSAID,
     Why.UNTYPED,
 )
+_OF_NAMES = (Why.UNSIGNED, Why.ONE_TOO_MANY, Why.UNOPPOSED, Why.GAINSAID)
 _HARDLY = 20  # one ballot in so many
 _LOOK_AGAIN = say("再看原票：符号漏录、录错的改正；与原票相同的，不用改")
 _WITHHELD = {
@@ -87,10 +88,14 @@ def withheld_approvals(canvass: Canvass) -> Iterator[Problem]:
     """Warn of deciding approvals that were withheld (T888)."""
     said = any(remark.code in ("T876", "T880", "T883") for remark in canvass.remarks)
     told = [Why.DRAGGED, Why.MISREAD, Why.BUNCHED] if said else []
+    of_empty_cells = [_WITHHELD[why][0] for why in (Why.UNTYPED, Why.DRAGGED)]
     for result in canvass.results:
         own = [Why.UNTYPED] if _approvals_left_out(canvass, result) else []
         own += [] if _spoilt_on_both(canvass, result) else [Why.SPOILT]
-        yield from _withheld(result, votes_of(result.count), told + own) if result.count is not None else ()
+        unmarked = seemingly_unmarked(canvass, result)
+        for one in _withheld(result, votes_of(result.count), told + own) if result.count is not None else ():
+            if one.place not in unmarked or one.found.values["what"] not in of_empty_cells:
+                yield one
 
 
 def missed_tabs(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Problem]:
@@ -111,6 +116,16 @@ def missed_tabs(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Problem]:
 def is_of_bare_names(problem: Problem) -> bool:
     """Whether a question is about names written in without a sign."""
     return problem.found.values.get("what") in [_WITHHELD[why][0] for why in (Why.UNSIGNED, Why.ONE_TOO_MANY)]
+
+
+def not_asked_again(canvass: Canvass, asked: Iterable[Problem]) -> list[Problem]:
+    """Return a count's remarks, but for the one that no name written in has a vote (T683) where it is `asked` of the
+    very ballots, with the reason."""
+    reasons = [_WITHHELD[why][0] for why in _OF_NAMES]
+    piles = {one.place for one in asked if one.found.values.get("what") in reasons}
+    contests = (result.contest for result in canvass.results if any(pile.name in piles for pile in result.piles))
+    places = {place("election.toml", contest.id) for contest in contests}
+    return [one for one in canvass.remarks if one.code != "T683" or one.place not in places]
 
 
 def short_ballots(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Problem]:

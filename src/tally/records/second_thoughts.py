@@ -35,7 +35,7 @@ from tally.records.questions.numbered_twice import numbered_twice
 from tally.records.questions.other_readings import other_settings
 from tally.records.said_when_made import said_when_made
 from tally.records.short_columns import asked_as_sheets
-from tally.records.unfinished_settings import unfinished_settings, without_effect
+from tally.records.unfinished_settings import is_from_rows, unfinished_settings, without_effect
 from tally.records.vote_chain import OUT
 from tally.sheets.paths import SheetPath
 from tally.sheets.workbook import open_workbook
@@ -60,9 +60,8 @@ def second_thoughts(
     if not trial:
         problems += other_settings(said_before(election.folder / OUT), record)
         unfinished = [*unfinished_settings(election, record)]
-        lines = {one.found.values.get("line") for one in unfinished} - {
-            None
-        }  # these say better what is wrong with them
+        # These say better what is wrong with their lines.
+        lines = {one.found.values.get("line") for one in unfinished} - {None}
         problems = [one for one in problems if one.found.values.get("note") not in lines] + unfinished
         problems += (*without_effect(election, record), *unread_rules(election))
         problems += barred_elsewhere(election, record, (*election.remarks, *problems))
@@ -74,7 +73,8 @@ def second_thoughts(
 
         problems += counted_before(canvass, record)
         problems += on_other_terms(canvass, {one.found.values.get("name") for one in problems if one.code == "T279"})
-    if trial or not any(contest.issued or contest.collected for contest in election.contests):
+    by_hand = any(contest.issued or contest.collected for contest in election.contests)
+    if trial or not by_hand or (is_from_rows(election) and all(one.code != "T872" for one in canvass.remarks)):
         piles = [pile for result in canvass.results for pile in result.piles]
         sheets = [pile.name.partition(" › ")[2] for pile in piles]
         if all(pile.teams for pile in piles if pile.count.ballots):  # else any other pile may be the team that lacks

@@ -72,6 +72,11 @@ def void_by_rows(election: Election, record: Mapping[str, Any]) -> Iterator[Prob
                 yield error("T506", place(FILE, f"{number}行"), found, remedy, "I1")
 
 
+def is_from_rows(election: Election) -> bool:
+    """Whether those present are still the rows that `tally init` saw: then no figure shows that ballots lack."""
+    return any(_FROM_ROWS.match(line) for _, line in _lines(election))
+
+
 def unread_collected(election: Election) -> tuple[int, ...]:
     """Return the numbers of the lines that say behind a # how many ballots were collected."""
     unread = ((number, _BEHIND_A_HASH.match(line)) for number, line in _lines(election))

@@ -36,8 +36,8 @@ K = TypeVar("K")
 HEADER_WITHIN = 50
 SIGNED = regex(r"\s*(总?[监计唱记]票[人员]|录入[人员]?|复核人?)\s*[:：]")
 WRITE_IN, SIGN = "另选他人", "符号"  # 另选他人1, 另选他人1符号
-# The 票号 where there is no other, else never read.
 COVER = "封面"  # the first sheet of an entry workbook: the figures of the count, and who typed
+# The 票号 where there is no other, else never read.
 COUNTING = frozenset({"序号", "id", "no", "no.", "选票", "票型", "票序", "票次", "顺序号", "流水号"})
 NEVER_READ = frozenset({"行", "已选", "提示"})
 HINTS = ("缺票号", "票号重复", "超选", "空白票请在备注写明")  # what the entry workbook works out under 提示

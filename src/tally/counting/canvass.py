@@ -7,9 +7,11 @@ from dataclasses import field, replace
 
 from tally.ballots.notes.unused_text import Unused
 from tally.counting.decide import could_change, decide, void
+from tally.counting.entered import Entered
 from tally.counting.identities import identity_problems
 from tally.counting.kernel import count
-from tally.counting.missing import Entered, lacking_alike, number_problem, said_above, skipped_numbers
+from tally.counting.missing import lacking_alike, number_problem, said_above
+from tally.counting.seemingly_missing import skipped_numbers
 from tally.counting.seen_numbers import Numbers
 from tally.counting.slips.exchanged import exchange_problems
 from tally.counting.slips.why_withheld import Withheld

@@ -6,7 +6,8 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
-from tally.counting.missing import Entered, number_problem, with_collected
+from tally.counting.entered import Entered
+from tally.counting.missing import number_problem, with_collected
 from tally.counting.seen_numbers import Numbers
 from tally.domain.election import Election
 

@@ -13,7 +13,8 @@ from tally.ballots.notes.other_occasion import added_on_trial, in_other_folders
 from tally.ballots.other_team import teams_named
 from tally.ballots.versions import added_though_retyped
 from tally.counting.canvass import Canvass
-from tally.counting.missing import Entered, seemingly_missing
+from tally.counting.entered import Entered
+from tally.counting.seemingly_missing import seemingly_missing
 from tally.counting.strangers import in_letters, nobodys, strangers, surnames_alone
 from tally.domain.election import Election
 from tally.domain.message import say

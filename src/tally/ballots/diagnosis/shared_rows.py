@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
+from tally.ballots.ballot_rows import UNTYPED
 from tally.ballots.layouts.layout import Part
-from tally.ballots.matrix import UNTYPED
 from tally.domain.message import say
 from tally.domain.problem import Problem
 

@@ -6,9 +6,9 @@ from collections.abc import Collection, Iterator, Sequence
 
 import numpy as np
 
+from tally.ballots.ballot_rows import blank_between, empty_row
 from tally.ballots.foot import above_foot
 from tally.ballots.layouts.layout import last_filled
-from tally.ballots.matrix import blank_between, empty_row
 from tally.ballots.suspicion import each
 from tally.domain.election import Contest
 from tally.domain.message import say

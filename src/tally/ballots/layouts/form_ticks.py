@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 import numpy as np
 
 from tally.ballots.ballot_columns import with_void
+from tally.ballots.ballot_rows import blank_between
 from tally.ballots.foot import Rows, above_foot
 from tally.ballots.form_headings import AFTER_A_NUMBER, UNANSWERED, question_number
 from tally.ballots.layouts.arranging import Matrix, Places
@@ -21,7 +22,6 @@ from tally.ballots.layouts.layout import (
     last_filled,
 )
 from tally.ballots.layouts.names import no_approvals
-from tally.ballots.matrix import blank_between
 from tally.ballots.singled_out import names_put_out
 from tally.ballots.suspicion import suspicious
 from tally.domain.legend import Legend, Mark, fold

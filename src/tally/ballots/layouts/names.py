@@ -12,6 +12,7 @@ import numpy.typing as npt
 
 from tally.ballots.ballot_columns import BALLOT_COLUMNS, OF_VALIDITY, REMARK_HEADING, is_of_the_row, with_void
 from tally.ballots.ballot_numbers import unlike_numbers
+from tally.ballots.ballot_rows import blank_between, empty_row, untyped_ballot
 from tally.ballots.foot import Rows, above_foot, ballots_above
 from tally.ballots.headings import COUNTING, SIGN, WRITE_IN, folded, is_write_in, unheaded
 from tally.ballots.layouts.arranging import Matrix
@@ -32,7 +33,6 @@ from tally.ballots.layouts.layout import (
 from tally.ballots.layouts.listed_names import ABSTAINED, ALL, EXCEPT, WRITTEN_IN, Said, parted, read_names
 from tally.ballots.layouts.named_amiss import LOOK_THEM_UP, approved_unnamed, blank_in_words, gaps, misnumbered
 from tally.ballots.layouts.qualified_lists import qualified_lists
-from tally.ballots.matrix import blank_between, empty_row, untyped_ballot
 from tally.ballots.next_table import tables_abreast
 from tally.ballots.remarks import BLANK_BALLOT, says_blank
 from tally.ballots.suspicion import each, suspicious

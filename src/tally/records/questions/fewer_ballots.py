@@ -10,7 +10,7 @@ from collections.abc import Iterator
 
 from tally.ballots.by_hand.void import MORE_THAN_ISSUED
 from tally.counting.canvass import Canvass, ContestResult, Pile
-from tally.counting.missing import numbers_left_out
+from tally.counting.seemingly_missing import numbers_left_out
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, place, warning
 from tally.folder.election import FILE

@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from functools import lru_cache
 
 import numpy as np
+import numpy.typing as npt
 
 from tally.ballots.about_candidates import tells_of_people
 from tally.ballots.headings import (
@@ -63,13 +64,19 @@ def _over_signs(grid: Grid) -> Iterator[list[str]]:
     signlike |= _own_signs(grid)
     coded = signlike | np.array([text in ("2", "3", "-1") for text in grid.texts], dtype=bool)
     sparse = grid.rows <= _A_HANDFUL or 2 * np.count_nonzero(grid.codes[1:, 1:]) < grid.codes[1:, 1:].size
+    filled, signs, others = (_below_each(flags, grid) for flags in (~blank, signlike, ~coded))
     for row in range(min(grid.rows - 1, WITHIN)):
-        below = grid.codes[:, row + 1 :]
-        some: Flags = np.any(~blank[below], axis=1)
-        signed = some & (signlike[below].mean(axis=1) >= 0.6)
+        some = filled[row] > 0
+        signed = some & (5 * signs[row] >= 3 * (grid.rows - row - 1))
         # Nobody has crossed them out, or most have, with a sign of the typist's own.
-        unsigned = np.where(some, coded[below].all(axis=1), sparse)
+        unsigned = np.where(some, others[row] == 0, sparse)
         yield _heading_them(grid.row_texts(row), signed, unsigned, some)
+
+
+def _below_each(flags: Flags, grid: Grid) -> npt.NDArray[np.int64]:
+    """Return how many cells with a flagged text stand below each of the first rows; shape (rows, columns)."""
+    cells = flags[grid.codes]
+    return np.asarray(np.count_nonzero(cells, axis=1) - cells[:, :WITHIN].cumsum(axis=1).T)
 
 
 def _own_signs(grid: Grid) -> Flags:

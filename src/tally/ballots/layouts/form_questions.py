@@ -49,6 +49,8 @@ def questions_in(grid: Grid, row: int, contests: Sequence[Contest], noted: froze
             again = (known for known in options if question_number(known) == asked[0].rstrip(AFTER_A_NUMBER))
             options.setdefault(next(again, asked[0]), {})[column] = asked[1]
             continue
+        if not grid.codes[column, row + 1 :].any():
+            continue
         contest = _listed(text, [cell for cell in grid.column_texts(column, row + 1) if cell.strip()], contests)
         asks = bool(noted) or bool(asked_for(text, ticked=False))
         if contest is not None and (asks or not _is_list(grid, row, column, contest)):

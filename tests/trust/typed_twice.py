@@ -23,7 +23,7 @@ from trust.thinned_piles import chances
 
 
 def verdict(*found: TypedAgain | None) -> str:
-    return "refused" if any(one and one.certain for one in found) else "said" if any(found) else ""
+    return "said" if any(found) else ""
 
 
 def of_honest_teams(chance: Chance) -> str:
@@ -55,4 +55,4 @@ if __name__ == "__main__":
     for name, line in LIKENESS.items():
         for size in (10, 15, 25, 40, 60):
             found = Counter(verdict(typed_again(retyped(one, size, line), 3)) for one in chances(100))
-            print(f"{name} alike, {size}: {found['refused']} + {found['said']}")
+            print(f"{name} alike, {size}: {found['said']}")

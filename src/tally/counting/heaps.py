@@ -12,6 +12,7 @@ import numpy.typing as npt
 from tally.ballots.filled_down import is_sorted
 from tally.counting.patterns import Order
 from tally.domain.ballot import Marks
+from tally.domain.legend import Mark
 
 _HEAP = 6  # ballots; fewer may well lie together among the odd ones
 
@@ -19,6 +20,27 @@ _HEAP = 6  # ballots; fewer may well lie together among the odd ones
 def lie_together(order: npt.ArrayLike, spreads: int) -> bool:
     """Whether equal ballots are neighbours more often than in a mixed pile, by so many spreads."""
     return is_sorted(np.unique(order, return_inverse=True)[1], spreads)
+
+
+def are_stacked(marks: Marks) -> bool:
+    """Whether ballots lie together by something less than all their marks: by one candidate, or by the first or the
+    last whom they do not approve. Within a stack they look mixed, yet teams that stack alike agree far beyond chance.
+
+    >>> marks = np.random.default_rng(1).integers(1, 3, (9, 30), dtype=np.uint8)
+    >>> are_stacked(marks), are_stacked(marks[:, marks[4].argsort()])
+    (False, True)
+    """
+    if not marks.size:
+        return False
+    withheld = marks != int(Mark.APPROVE)
+    ends = withheld.argmax(axis=0), withheld[::-1].argmax(axis=0)
+    return any(lie_together(key, 3) for key in (*withheld, *ends)) or any(map(_climbs, ends))
+
+
+def _climbs(key: npt.NDArray[np.intp]) -> bool:
+    """Whether steps go one way by over three spreads; in a mixed series the square of one is a third of the steps."""
+    steps = np.sign(np.diff(key))
+    return bool(steps.sum() ** 2 > 3 * np.count_nonzero(steps))
 
 
 def beside_heaps(order: Order) -> npt.NDArray[np.int64]:

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections import Counter, defaultdict
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
-from functools import partial
 
 from tally.ballots.layouts.layout import is_of
 from tally.ballots.number_order import said_by_number
@@ -61,11 +60,8 @@ def ballots_given_twice(election: Election, piles: Piles) -> list[Problem]:
         or in_any_rows(election, alone, len(piles))
         or _put_back(election, alone, piles)
     )
-    # These allow for more changes, and so say less: they speak where nothing was said, or where they alone are sure.
-    for look in (partial(_thinned, election, piles), partial(typed_twice, election, alone)):
-        looser = [] if errors_among(said) else look()
-        said = looser if errors_among(looser) else said or looser
-    return said
+    thinned = [] if errors_among(said) else _thinned(election, piles)
+    return thinned if errors_among(thinned) else said or thinned or typed_twice(election, alone)
 
 
 def _thinned(election: Election, piles: Piles) -> list[Problem]:

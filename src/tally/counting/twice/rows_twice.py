@@ -7,6 +7,7 @@ from itertools import chain, groupby, islice
 
 import numpy as np
 
+from tally.counting.heaps import are_stacked
 from tally.counting.patterns import NO_PATTERNS, TOLD_BY, Order
 from tally.counting.pieces import PileCount
 from tally.counting.twice.likely_places import in_a_likely_place
@@ -17,12 +18,14 @@ from tally.counting.twice.sorted_and_edited import sorted_and_edited
 from tally.counting.twice.sorted_stretch import sorted_anew
 from tally.counting.twice.typed_again import TypedAgain, typed_again
 from tally.counting.twice.unnamed_copies import each_twice, in_pairs, is_certain, repeated, turned_over
+from tally.domain.ballot import Marks
 from tally.domain.election import Contest, Election
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
-from tally.domain.problem import Problem, error, errors_among, warning
+from tally.domain.problem import Problem, error, warning
 
 COPY = "T322"  # ballots or figures that are there already; a warning where it might be chance
+_A_FEW = 6  # rows
 _STRETCHES = 3  # of one pile that are named
 
 Piles = Mapping[str, Sequence[PileCount]]  # by contest
@@ -152,6 +155,8 @@ def _a_few_rows(election: Election, parts: Parts) -> Iterator[Problem]:
     for contest, piles in _of_each_contest(election, parts):
         orders, ends = [pile.patterns.order for pile in piles.values()], [pile.patterns.ends for pile in piles.values()]
         rows = rare_rows(orders, among // 2)
+        if rows and rows.length <= _A_FEW and _among_stacks(rows, [*piles.values()]):
+            continue
         whole = [*map(len, ends)] == [*map(len, orders)] and len(contest.candidates) > TOLD_BY
         if again := rows or (repeated(np.concatenate(ends), among) if whole else None):
             at, both = _both(again, _in_turn((name, pile.name, pile.patterns.order) for name, pile in piles.items()))
@@ -159,6 +164,14 @@ def _a_few_rows(election: Election, parts: Parts) -> Iterator[Problem]:
                 "第{second}张起的{count}张票，和 {other} 第{first}张起的一张张相同，很少这样巧：可能粘贴了两遍", **both
             )
             yield _warned(election, at, found if rows else say("只看最后三名候选人：{found}", found=found))
+
+
+def _among_stacks(again: Pasted, piles: Sequence[PileCount]) -> bool:
+    """Whether both stretches stand in stacked piles: there rare ballots meet at the same end of each."""
+    homes = np.searchsorted(
+        np.cumsum([len(pile.patterns.order) for pile in piles]), (again.first, again.second), "right"
+    )
+    return all((marks := piles[at].patterns.marks) is not None and are_stacked(marks) for at in homes)
 
 
 def _views(election: Election, parts: Parts) -> list[dict[str, Order]]:
@@ -171,24 +184,36 @@ def _views(election: Election, parts: Parts) -> list[dict[str, Order]]:
 
 
 def typed_twice(election: Election, parts: Parts) -> list[Problem]:
-    """Say which rows follow earlier ones but for some that were skipped, put in or mistyped (T322)."""
+    """Warn of rows that follow earlier ones but for some that were skipped, put in or mistyped (T322)."""
     singly = {name: part for name, part in parts.items() if not any(pile.patterns.heaped for pile in part.values())}
     *each, together = _views(election, singly)
     views = [*zip(each, election.contests, strict=True), *[(together, None)] * bool(together)]
-    problems = []
     for orders, contest in views:
         order = np.concatenate([NO_PATTERNS.order, *orders.values()])
-        if len(order) <= MOST and (again := typed_again(order, len(views))):
+        if not 0 < len(order) <= MOST:
+            continue
+        contests = [contest] if contest else election.contests
+        marks = [*_marks([parts[name] for name in orders], contests)]
+        if again := typed_again(order, len(views), marks):
             piles = ((name, parts[name][contest.id].name if contest else name, own) for name, own in orders.items())
-            at, both = _both(again, _in_turn(piles))
+            at, both = _both(again, ballots := _in_turn(piles))
             found = say(
                 "第{second}张起的{count}张票，和 {other} 第{first}张起的依次相同（个别几张不同），不像巧合："
                 "可能又录了一遍",
                 **both,
             )
-            told = error if again.certain else warning
-            problems.append(told(COPY, at.pile, found, _unless_other_rows(election, at.part)))
-    return (errors_among(problems) or problems)[:1]
+            if (last := ballots[again.second + again.length - 1]).pile != at.pile:
+                found = say("{found}（这一段一直到 {pile} 的第{nth}张）", found=found, pile=last.pile, nth=last.nth)
+            return [_warned(election, at, found)]
+    return []
+
+
+def _marks(parts: Sequence[Mapping[str, PileCount]], contests: Sequence[Contest]) -> Iterator[Marks]:
+    """Yield the marks of each contest, its piles end to end, as far as they were kept."""
+    for contest in contests:
+        piles = (part[contest.id].patterns for part in parts if contest.id in part)
+        if kept := [pile.marks for pile in piles if pile.marks is not None]:
+            yield np.hstack(kept)
 
 
 def _edited_across(election: Election, parts: Parts) -> Iterator[Problem]:

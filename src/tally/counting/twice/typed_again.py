@@ -5,24 +5,30 @@ are aligned with all earlier ones, as two texts are. A row that agrees counts fo
 whole count, or among its neighbours where these have it more often, for a team may have its own mind and may sort. Each
 slip costs its share, and so do the places and the length. The shares add up to one, so that honest ballots reach n bits
 less than once in 2ⁿ. Logarithms are whole eighths of a bit, rounded against the suspicion.
+
+That bound is for ballots as they come from a box. Any habit of laying them breaks it, and not every habit can be told:
+so what is found here is said, and never refused.
 """
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from functools import lru_cache
 
 import numpy as np
 import numpy.typing as npt
 
-from tally.counting.heaps import lie_together
+from tally.counting.heaps import are_stacked, lie_together
 from tally.counting.patterns import Order
-from tally.counting.twice.row_for_row import is_varied
+from tally.counting.twice.row_for_row import agreeing, is_varied
+from tally.domain.ballot import Marks
 from tally.domain.frozen import frozen
 
 Whole = npt.NDArray[np.int64]
 
 BIT = 8
-_SAID, _CERTAIN = 2 * BIT, 20 * BIT  # the bound is cautious a thousand times over, as `make copies` measures
+_SAID = 2 * BIT  # the bound is cautious a thousand times over, as `make copies` measures
+_AMONG_STACKS = 20 * BIT
 _SAME, _OVER, _GAP = 3, 4 * BIT, 9 * BIT // 2  # of eight rows nearly seven agree; the others are typed over, or a gap
 _END = 4 * BIT  # one row in sixteen is the last
 _NEAR = 12  # rows on either side that are a ballot's neighbours
@@ -33,22 +39,20 @@ _NEVER = -(1 << 50)
 
 @frozen
 class TypedAgain:
-    """The `length` ballots from `second` on follow those from `first` on (from nought); honest ones would do so less
-    than once in a million times where it is `certain`."""
+    """The `length` ballots from `second` on follow those from `first` on (from nought)."""
 
     first: int
     second: int
     length: int
-    certain: bool
 
 
-def typed_again(order: Order, among: int = 1) -> TypedAgain | None:
+def typed_again(order: Order, among: int = 1, marks: Sequence[Marks] = ()) -> TypedAgain | None:
     """Return the stretch that follows an earlier one most closely, where that is beyond chance `among` so many ways of
-    looking. There must be fewer than 4096 ballots.
+    looking. Fewer than 4096 ballots. Where their `marks`, of each contest, show stacks, far more must agree.
 
     >>> box = np.array([*map(int, str(7**120))], dtype=np.uint32)
     >>> typed_again(np.concatenate([box, box[10:17], box[18:26], box[:1], box[27:35]])), typed_again(box)
-    (TypedAgain(first=10, second=102, length=24, certain=True), None)
+    (TypedAgain(first=10, second=102, length=24), None)
     """
     if len(order) < 2 * _FEWEST:
         return None
@@ -56,12 +60,15 @@ def typed_again(order: Order, among: int = 1) -> TypedAgain | None:
     evidence = score - _END - eighths(among * len(order) ** 2, 2) - 1
     if evidence < _SAID or end - second < _FEWEST or _may_be_sorted(order, order[second:end]):
         return None
-    return TypedAgain(first, second, end - second, evidence >= _CERTAIN)
+    stacked = any(are_stacked(one) or are_stacked(one[:, max(second - _NEAR, 0) : end + _NEAR]) for one in marks)
+    return None if stacked and evidence < _AMONG_STACKS else TypedAgain(first, second, end - second)
 
 
 def _may_be_sorted(order: Order, stretch: Order) -> bool:
-    """Whether a stretch is in heaps, or among heaps: teams that sort alike have even their odd ballots in one order."""
-    return lie_together(stretch, 2) or (lie_together(order, 3) and not is_varied(stretch))
+    """Whether a stretch is in heaps, laid by a rule, or among heaps: teams that sort alike have even their odd ballots
+    in one order. A few equal neighbours are no heaps, however rare their patterns."""
+    heaped = lie_together(stretch, 2) and bool(4 * np.count_nonzero(np.diff(stretch) == 0) >= len(stretch))
+    return heaped or agreeing(order, stretch) == 1 or (lie_together(order, 3) and not is_varied(stretch))
 
 
 def _surprise(order: Order) -> Whole:

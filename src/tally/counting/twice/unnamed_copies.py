@@ -113,9 +113,16 @@ def in_pairs(order: Order, among: int = 1) -> Pasted | None:
             anywhere = len(order) ** (len(pairs) - 1) > limit * prod(whole[one] ** heap for one, heap in heaps.items())
             spreads = 3 if changes >= 2 + len(heaps) else 1  # patterns that do not come back may be sorted heaps
             mixed = changes >= _CHANGES + len(heaps)  # whatever the rest is, which may hold further pairs
-            if here and anywhere and (mixed or not lie_together(rest, spreads)):
+            if here and anywhere and (mixed or not lie_together(rest, spreads)) and _beyond_heaps(pairs, rest, limit):
                 return Pasted(first, first + 1, last - first)
     return None
+
+
+def _beyond_heaps(pairs: Order, rest: Order, limit: int) -> bool:
+    """Whether so many pairs are no chance even where the rest is in heaps, in which most ballots have their like below
+    them. Every second ballot shows heaps, and no pairs."""
+    repeats = int(np.count_nonzero(rest[1:] == rest[:-1]))
+    return not lie_together(rest[::2], 1) or bool(len(rest) ** len(pairs) > limit * repeats ** len(pairs))
 
 
 def each_twice(order: Order, among: int = 1) -> bool:

@@ -16,6 +16,7 @@ from tally.domain.people import Candidate
 from tally.domain.regex import regex
 from tally.folder.bars import surely_bars
 from tally.folder.columns import Row
+from tally.folder.side_notes import side_notes
 from tally.names.brackets import describes
 from tally.names.normalise import normalise
 from tally.sheets.table import Table
@@ -30,7 +31,7 @@ _STRUCK_OFF = regex(
 _MAY_NOT = regex("得票无效|不再?参(选|加选举)|预备党员|留党察看|[无没]有?被选举权")
 _DENIES = regex(
     "^[否×✕✗✘╳xX?？]$|[改转][为作].{0,8}候选|取消|票无效|不[再参作列予能宜符选当是合同通]|未[通获]|无法|[撤删]|辞去|离任|暂缓|[替换拿]下|立案|了$"
-    "|被差|差额?[掉下]|淘汰|非(正式)?候选|死亡|列席|备用|[替递]补|(候补|后备)人选|(权|资格|正式.{0,2}|转正)：[无没否×0]"
+    "|预选中?(落选|未当选)|^党外|^原候选人$|被差|差额?[掉下]|淘汰|非(正式)?候选|死亡|列席|备用|[替递]补|(候补|后备)人选|(权|资格|正式.{0,2}|转正)：[无没否×0]"
     "|预备(党员|期)|非.{0,2}党员|[无没].{0,4}(权|资格)|调[离往走出]|调[任至到][县市区省](?!.*(现职|现任.{0,4}[镇乡村]|调回))|已调(?![研解])|转[出往]|免[去职]|停[职止]|留置|逮捕|不提名|察看|开除|接受.{0,4}[审调]查"
 )
 _GONE = regex(  # behind a post, or in its place
@@ -62,6 +63,7 @@ _OF_A_LIFE = regex("次数|[上历往]一?届|首次|初次|连任|[职执从专
 _POINTS = regex(
     r"[\d一二三四五六七八九十]号|序号\d|第.{1,2}[位名行]|最后|[*＊※△▲★☆#]|斜体|[粗色线]|标[红黄灰]|[红灰]字|括号"
 )
+_SIGNED = regex(r"(?!.?[选出]人)\w{2,3}人[:：]")
 _MERGED = 50  # columns
 _LONGEST = 20  # characters; longer texts in columns of other names tell of a life
 
@@ -154,18 +156,22 @@ def doubting_notes(table: Table, rows: Sequence[Row], candidates: Sequence[Candi
     standing = [(at, text) for at, text in heads if at not in read and _STANDING.search(text)]
     odd = dict(_odd_ones(table, rows, standing)) if rows else {}
     common = Counter(text.strip() for row in rows for text in {*table.rows[row.number]})
+    aside = [*side_notes(table, rows, denies)]
     for row, who in zip(rows, candidates, strict=True):
-        unread = {at: text.strip() for at, text in enumerate(table.rows[row.number]) if at not in row.columns.values()}
-        named = [text for _, text in around[:100] if who.name in text and not re.match(r"\w{2,3}人[:：]", text)]
+        taken = {*row.columns.values(), *(one.column for one in aside if row.number in one.rows)}
+        unread = {at: text.strip() for at, text in enumerate(table.rows[row.number]) if at not in taken}
+        own = [*(table.text(row.number, at) for at in row.columns.values()), *unread.values()]
+        named = [text for _, text in around[:100] if who.name in text and not _SIGNED.match(text)]
+        named += (one.words for one in aside if one.of is row)
         remarks = [who.remark, *named, *(text for at, text in unread.items() if at in states or at not in headed)]
         remarks += (text for text in unread.values() if _FAILS.fullmatch(text))
         remarks += (unread[at] for at, _ in standing if unread.get(at) in _IN_A_WORD)
         remarks += [who.post] if _DENIES.search(who.post) else []
-        remarks += (text for text in table.rows[row.number] if len(text) <= 2 * _LONGEST and _GONE.search(text))
+        remarks += (text for text in own if len(text) <= 2 * _LONGEST and _GONE.search(text))
         others = [who.distinction, who.post, *(text for text in unread.values() if len(text) <= _LONGEST)]
-        others += (heading for at, heading in leaving.items() if _affirms(table.text(row.number, at)))
-        others += (text for text in table.rows[row.number] if re.fullmatch("已?退[出选]", text.strip()))
-        others += (said[0] for text in table.rows[row.number] if (said := _STRUCK_OFF.search(text)))
+        others += (heading for at, heading in leaving.items() if _affirms(unread.get(at, "")))
+        others += (text for text in own if re.fullmatch("已?退[出选]", text.strip()))
+        others += (said[0] for text in own if (said := _STRUCK_OFF.search(text)))
         rare = (text for text in remarks if text and common[text] <= max(len(rows) // 2, 1))
         unknown = (text for text in rare if puts_in_doubt(text))
         leaves = next(filter(_LEAVES.search, filter(None, (*remarks, *others))), "")

@@ -16,6 +16,7 @@ from tally.domain.regex import regex
 from tally.folder.bars import LONGEST, NO_MEMBER, bar, barred_rows, surely_bars
 from tally.folder.candidate_notes import by_group
 from tally.folder.columns import Row
+from tally.folder.side_notes import side_notes
 from tally.names.normalise import name_key
 from tally.names.titles import is_likely_name
 from tally.sheets.table import Table
@@ -35,7 +36,8 @@ def mentions(table: Table, rows: Sequence[Row], others: Sequence[Table], day: da
     """Return these notes for each row; `others` are the workbook's further sheets, `day` is that of the vote."""
     found: dict[int, list[str]] = defaultdict(list)
     ways = _by_name(table, rows, others), _described(rows), _beside(table, rows), _on_probation(table, rows, day)
-    for row, note in chain(*ways, _merged(table, rows), _in_their_rows(table, rows)) if rows else ():
+    aside = ((one.of, bar(one.words)) for one in side_notes(table, rows, bar))
+    for row, note in chain(*ways, aside, _merged(table, rows), _in_their_rows(table, rows)) if rows else ():
         found[row.number].append(note)
     return [tuple(found[row.number]) for row in rows]
 

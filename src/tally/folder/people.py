@@ -7,6 +7,7 @@ from collections.abc import Iterator, Sequence
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, place, warning
 from tally.domain.regex import regex
+from tally.domain.text_width import quoted
 from tally.folder.candidate_notes import denies
 from tally.folder.columns import Column, Row, Rows, nameless, read_rows
 from tally.folder.parted_lists import TAKE_THEM_OUT, others_below
@@ -21,6 +22,8 @@ _OF_GUESTS = regex(
     r"(\W?[\d一二三四五六七八九十]\W{0,2})?"
     "(以下[为是]?)?(列席|特邀|旁听|预备|不再提名|后备|备用|退出)(人[员选]|代表|党员|嘉宾)?(名单)?:?"
 )
+# Deleted as it stands, such a note would leave somebody eligible.
+_FOLLOW_IT = say("这一行说到有人不能参选或当选：先照它改好那些人的行（名册写“身份”“处分或措施”），再删去它")
 
 
 def read_people(table: Table, columns: Sequence[Column]) -> Rows:
@@ -40,13 +43,12 @@ def read_people(table: Table, columns: Sequence[Column]) -> Rows:
     for at, row in enumerate(sheet.rows):
         if not normalise(row["name"]).key and at not in wrong:
             heading = _lone_words(table, row) if at + 1 < len(sheet.rows) else ""
-            problems.append(_heads_others("T260", table, row, heading) if heading else nameless(table, row))
+            problems.append(_heads_others("T260", table, row, heading) if heading else _nobodys(table, row))
         elif _OF_GUESTS.fullmatch(normalise(row["name"]).key):
             problems.append(_heads_others("T276", table, row, row["name"].strip()))
         elif at in wrong:
             remedy = say("一行写一个人，姓名中间的间隔写“·”；还没有定的、不是人的，删去这一行")
-            if denies(row["name"]):  # deleted as it stands, it would leave somebody eligible
-                remedy = say("这一行说到有人不能参选或当选：先照它改好那些人的行（名册写“身份”“处分或措施”），再删去它")
+            remedy = _FOLLOW_IT if denies(row["name"]) else remedy
             problems.append(error("T276", table.place(row.number, row.columns["name"]), wrong[at], remedy))
         else:
             named.append(row)
@@ -55,6 +57,14 @@ def read_people(table: Table, columns: Sequence[Column]) -> Rows:
         *([*_bare(table, named)] or [*_signed(table, named)] or others_below(table, named)),
     ]
     return Rows(tuple(named), tuple(problems))
+
+
+def _nobodys(table: Table, row: Row) -> Problem:
+    """Return the problem of a row without a name (T260); one that is a note is quoted."""
+    filled = [text.strip() for text in table.rows[row.number] if text.strip()]
+    if filled[2:] or any(map(str.isdecimal, filled)) or not denies(note := " ".join(filled)):
+        return nameless(table, row)
+    return error("T260", table.place(row.number), say("这一行没有姓名，写着“{note}”", note=quoted(note)), _FOLLOW_IT)
 
 
 def _lone_words(table: Table, row: Row) -> str:

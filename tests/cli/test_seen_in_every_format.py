@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 from openpyxl import load_workbook
-from openpyxl.formatting.rule import FormulaRule
+from openpyxl.formatting.rule import CellIsRule, FormulaRule
 from openpyxl.styles import Border, Font, PatternFill, Side
 from openpyxl.worksheet.worksheet import Worksheet
 
@@ -47,6 +47,12 @@ def drowned_in(ground: str) -> Edit:
     return edit
 
 
+def red_behind_a_sign_that_nobody_typed(sheet: Worksheet) -> None:
+    for cell in (cell for row in sheet for cell in row if cell.value == "×"):
+        cell.font = Font(color="FFFF0000")
+    sheet.conditional_formatting.add("B2:G61", CellIsRule("equal", ['"？"'], fill=PatternFill(bgColor="FFFF0000")))
+
+
 def red_by_a_number_format(sheet: Worksheet) -> None:
     for cell in sheet[9]:
         cell.number_format = "[Red]0;[Red]0;[Red]0;[Red]@"
@@ -68,6 +74,7 @@ def red_where(formula: str) -> Edit:
         pytest.param(drowned_in("FF0000FF"), True, id="blue on blue"),
         pytest.param(drowned_in("FFFFFF00"), False, id="blue on yellow"),
         (red_by_a_number_format, True),
+        (red_behind_a_sign_that_nobody_typed, False),
         pytest.param(red_where("AND($A2>=10,$A2<13)"), True, id="a range of numbers"),
         pytest.param(red_where("AND(ROW()>20,ROW()<=22)"), True, id="a range of rows"),
         pytest.param(red_where("MOD(ROW(),2)=0"), False, id="stripes"),

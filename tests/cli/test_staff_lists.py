@@ -27,3 +27,9 @@ def test_names_are_shown_without_addresses_or_a_warning(tmp_path: Path) -> None:
 def test_words_on_the_count_are_shown_wherever_they_stand(row: list[str], tmp_path: Path) -> None:
     run = counted(tmp_path, row)
     assert ("录反" in run.account, "录反" in run.err) == (True, True)
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("note", ["丙三的票记到丁四名下了", "流动箱的还没有加进去", "还有票在西村"])
+def test_a_note_in_the_column_of_phones(note: str, tmp_path: Path) -> None:
+    assert note in counted(tmp_path, ["注意", note]).account

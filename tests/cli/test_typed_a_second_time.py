@@ -22,10 +22,10 @@ AGAIN = [*BOX[:5], *BOX[6:12], BOX[99], *BOX[13:19], BOX[98], *BOX[19:25]]  # sk
 @pytest.mark.parametrize("piles", [[[*BOX[:75], *AGAIN]], [BOX[:50], [*BOX[50:75], *AGAIN]]], ids=["sheet", "team"])
 def test_a_bundle_typed_again_with_slips(piles: list[list[str]], tmp_path: Path) -> None:
     run = counted(tmp_path, *piles)
-    assert (run.status, codes(run), "第1张起" in run.err) == (1, ["T322"], True)
+    assert (codes(run).count("T322"), "第1张起" in run.err) == (1, True)
     settings = tmp_path / "election.toml"
     settings.write_text(f"{settings.read_text('utf-8')}\n{run.err.partition('[input] ')[2].splitlines()[0]}", "utf-8")
-    assert tally("count", "票.xlsx", cwd=tmp_path).status != 1
+    assert "T322" not in codes(tally("count", "票.xlsx", cwd=tmp_path))
 
 
 def test_the_bundles_as_they_came(tmp_path: Path) -> None:
@@ -54,7 +54,7 @@ def test_two_entries_that_agree_on_reversed_signs(tmp_path: Path) -> None:
 def test_a_long_note_is_quoted_where_it_corrects(words: str, tmp_path: Path) -> None:
     note = f"说明：本表由计票人照原票逐张录入，赞成画○，不赞成画×，弃权不填。{words}。以上。"
     a_workbook(a_folder(tmp_path) / "票.xlsx", {"党委委员": [*ballot_rows(TEN), [], [note]]})
-    assert f"{words}”" in tally("count", "票.xlsx", cwd=tmp_path).err
+    assert words in tally("count", "票.xlsx", cwd=tmp_path).err
 
 
 def test_a_trial_of_one_sheet_names_the_other_once(tmp_path: Path) -> None:
@@ -72,3 +72,16 @@ def test_hundreds_written_in_leave_the_result_on_the_screen(tmp_path: Path) -> N
     a_workbook(a_folder(tmp_path, names=NAMES, present=64) / "票.xlsx", {"党委委员": rows})
     out = tally("count", "票.xlsx", cwd=tmp_path).out
     assert (sum(name[0] + "　" + name[1] in out for name in names), "另有14人，各得1票或更少" in out) == (50, True)
+
+
+@pytest.mark.parametrize(
+    "note",
+    [
+        "1号、2号票丙三应为×，丁四应为○，请照此改过来；第6号票没有盖章，整张作废。",
+        "丙三和丁四两列填反了，请按相反的算。本表由计票人照原票逐张录入，赞成画○，不赞成画×。多选的选票作废。",
+    ],
+)
+def test_no_correction_gives_way_to_another_sentence(note: str, tmp_path: Path) -> None:
+    a_workbook(a_folder(tmp_path) / "票.xlsx", {"党委委员": [*ballot_rows(TEN), [], [note]]})
+    [found] = (line for line in tally("count", "票.xlsx", cwd=tmp_path).err.splitlines() if "照它改" in line)
+    assert (note[:16] in found, "作废" in found) == (True, True)

@@ -18,21 +18,30 @@ _PRIVATE = regex(
     "(家庭|现|居|联系|通讯|户籍)?[住地]址|(联系|办公|家庭)?(电话|手机)(号码?)?|联系方式|(身份证|银行卡)(号码?)?"
 )  # headings
 _A_NAME = regex(r"[^\W\d]{2,4}|[^\W\d]{1,8}·[^\W\d]{1,8}")
+_WHERE = regex(r"\d{4}|[\d村组号室楼路街巷镇乡区屯庄苑园元栋]\W*$")
+_OF_THE_COUNT = regex("[票选录]|赞成|弃权|反对")
 _MOST = 2000  # rows
 
 
 def without_addresses(grid: Grid, *, nameless: bool = False) -> Grid:
     """Return a sheet without such cells in people's rows, but for words that may bear on the count. A `nameless` one
-    has no names either where nothing else is left of their rows."""
+    loses the rows that have nothing else but a name, and keeps the others whole."""
     if not (rows := [*_of_people(grid)]):
         return grid
     codes = grid.codes.copy()
     for row, name, private in rows:
-        codes[[at for at in private if not weight(grid.text(row, at))], row] = 0
+        codes[[at for at in private if _is_address(grid.text(row, at))], row] = 0
         words = sum(not grid.texts[code].isdecimal() for code in codes[:, row] if code)
         if nameless and words == 1 and not weight(grid.text(row, name)):
             codes[name, row] = 0
+        elif nameless:  # what is left of a thinned row would pass for a note, be it an illness
+            codes[:, row] = grid.codes[:, row]
     return replace(grid, codes=codes)
+
+
+def _is_address(text: str) -> bool:
+    """Whether a cell holds what its heading promises: people write notes wherever there is room."""
+    return _WHERE.search(text) is not None and not _OF_THE_COUNT.search(text) and not weight(text)
 
 
 def _of_people(grid: Grid) -> Iterator[tuple[int, int, list[int]]]:

@@ -19,7 +19,7 @@ from tally.ballots.ballot_columns import ballot_column
 from tally.ballots.ballot_numbers import number_key
 from tally.ballots.headings import HEADER_WITHIN, folded
 from tally.ballots.suspicion import each
-from tally.ballots.weighty_words import shortened, weight
+from tally.ballots.weighty_words import shortened
 from tally.domain.ballot import Batch, Choice
 from tally.domain.election import Contest
 from tally.domain.kinds import Kind
@@ -66,7 +66,7 @@ _NUMBERED = regex(
 )
 
 _COLOURED = regex("[红黄绿蓝橙紫灰粉][色底字的]|标[红黄绿蓝橙紫灰粉]|底[纹色]|颜色|加粗|斜体|下划线|星号|[*★]号?的")
-_QUOTED = 30  # characters of a note
+_QUOTED = 100  # characters of a note
 
 
 def says_blank(text: str) -> bool:
@@ -318,8 +318,7 @@ def _contradicted(where: str, text: str) -> Problem:
 
 
 def correcting_note(where: str, text: str) -> Problem:
-    """Return the problem of a note that corrects ballots elsewhere (T509); of a long one, the sentence that does."""
-    sentences = re.split("[。；;\n]", text.strip()) if text.strip()[_QUOTED:] else [text.strip()]
-    words = max(sentences, key=lambda one: (speaks_of_ballots(one), weight(one)))
-    found = say("“{text}”说的是某张选票，计票时不会照它改", text=shortened(words, _QUOTED))
+    """Return the problem of a note that corrects ballots elsewhere (T509). People mend what is quoted and delete the
+    note, so it is quoted whole, or with a sign of each gap."""
+    found = say("“{text}”说的是某张选票，计票时不会照它改", text=shortened(" ".join(text.split()), _QUOTED))
     return error("T509", where, found, say("对照选票改好那张票的录入，再删去这句话，或写明“已更正”"))

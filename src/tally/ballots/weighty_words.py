@@ -31,14 +31,14 @@ def shortened(text: str, length: int) -> str:
 
 
 def telling(text: str) -> str:
-    """Return a line of a text: its beginning, or else a later sentence that takes something back.
+    """Return the beginning of a text, and behind it a later sentence that takes something back.
 
-    >>> telling("照原票录入。" * 9 + "两列录反了。以上"), telling("两列录反了。以上")
-    ('…两列录反了', '两列录反了。以上')
+    >>> telling("照原票录入。" * 9 + "两列录反了。以上")[-10:], telling("两列录反了。以上")
+    ('。照原票…两列录反了', '两列录反了。以上')
     """
     line = quoted(text)
     lost = (one for one in re.split("[。；;\n]", text[:_A_SPEECH]) if weight(one) == UNDOES and one not in line)
-    return next((f"…{quoted(one)}" for one in lost), line) if weight(line) < UNDOES else line
+    return line + quoted(next(lost, "")) if weight(line) < UNDOES else line
 
 
 def bears_on_the_count(name: str) -> bool:

@@ -8,7 +8,7 @@ from struct import iter_unpack, unpack_from
 from typing import TYPE_CHECKING
 
 from tally.sheets.colours import MOST_ROWS, UNDRESSED, Colours, Dress, dress_of, is_red
-from tally.sheets.conditions import Condition, drowning, painting
+from tally.sheets.conditions import Condition, Test, drowning, painting
 from tally.sheets.looks import BLACK, BOLD, PLAIN, WHITE, Cells, Font, Look, look_of, look_of_part, of_parts
 from tally.sheets.notes import Notes
 from tally.sheets.picking import as_picked
@@ -93,13 +93,22 @@ def condition_of(record: bytes, rules: bytes, book: Book | None = None) -> Itera
     if changes & _CHANGES or ground == _PALETTE_BLACK:
         yield Condition(whole, Look(Flaw.PERHAPS), None)
         return
+    paint = _SOME_COLOUR
     if book is not None and ground is not None:
-        yield from drowning(whole, dress_of(_colour(book, ground, WHITE), None), None)
+        paint = dress_of(_colour(book, ground, WHITE), None)
+        yield from drowning(whole, paint, _equal_to(rules[-length:]) if compared == _EQUAL else None)
     if changes & _FILLS and compared in (0, _BETWEEN, _EQUAL) and len(record) % 8 == 6:
         ranges = iter_unpack("<4H", record[14:][: 8 * _MOST_AREAS])
         areas = tuple(Area(top, left, bottom, right) for top, bottom, left, right in ranges)
         ends = (str(int.from_bytes(one, "little")) for one in re.findall(rb"(?s)\x1e(..)", rules[-length - second :]))
-        yield from painting(areas, _SOME_COLOUR, as_picked(areas, ends) if compared else _picking(rules[-length:]))
+        yield from painting(areas, paint, as_picked(areas, ends) if compared else _picking(rules[-length:]))
+
+
+def _equal_to(formula: bytes) -> Test | None:
+    """Return the test that a cell is the text which a formula spells: its length, its width, its characters."""
+    spelt = re.fullmatch(rb"(?s)\x17(.)([\0\x01])(.*)", formula)
+    text = spelt[3].decode("utf-16-le" if spelt[2][0] else "latin-1", "replace") if spelt else ""
+    return Test("=", text) if spelt and len(text) == spelt[1][0] else None
 
 
 def _picking(formula: bytes) -> str:

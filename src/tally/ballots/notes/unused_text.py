@@ -14,13 +14,13 @@ from operator import itemgetter
 
 import numpy as np
 
+from tally.ballots.addresses import without_addresses
 from tally.ballots.ballot_columns import NUMBER_HEADING, REMARK_HEADING
 from tally.ballots.foot import is_called_total
 from tally.ballots.form_headings import ACCOUNT
 from tally.ballots.headings import HINTS, NEVER_READ, folded, is_write_in
 from tally.ballots.layouts.layout import kind_of
 from tally.ballots.layouts.tally_blocks import blocks_of, is_label
-from tally.ballots.notes.addresses import without_addresses
 from tally.ballots.notes.plain_rows import standing_out
 from tally.ballots.remarks import BLANK_BALLOT, Pile
 from tally.ballots.rulings import COLUMNS, PICTURE, holds_rulings
@@ -49,6 +49,8 @@ _OF_A_PERSON = regex(
     r"(?<!\d)(?<!0\.)\d{11,}[Xx]?|(\d{1,3}\.){3}\d{1,3}|(?<!\d)(1\d\d[ -]\d{4}[ -]\d{4}|0\d{2,3}-\d{7,8})"
 )  # telephone, identity card, IP address
 _OF_A_FORM = regex("(?i)来源(详情)?|来自IP|提交(答卷)?时间")  # headings
+# Headings of what is read, or nobody's business.
+_OF_A_CANDIDATE = regex("^(备注|提名人?|区分)$|拟任|职[务称]|性别|民族|简历|表现|[业实]绩|奖|址|电话|健康|家庭|配偶")
 _OF_THE_PAGE = regex(r"[第共页\W]*|第1页，共99页|\w+\s\w+选票录入表（应选\d+名）")  # as the entry workbook is printed
 _OF_THE_COVER = regex(
     r"(录入|复核|监票)人：|第\W*\w?\W*份录入\W*共\W*\w?\W*份|选票类别|应[选到]|候选人|实到|发出|收回|已录入|[有无]效|核对|相符|一致"
@@ -239,6 +241,7 @@ def beside_candidates(election: Election) -> Iterator[Unused]:
     """Yield the lines round the candidate lists, but for their titles, and what their workbooks say of ballots."""
     own = own_names(election)
     people = [who.key for contest in election.contests for who in contest.candidates]
+    told = " ".join(str(one.found.values.get("remark")) for one in election.remarks if one.code == "T279")
     listed = {"姓名", "name", *map(name_key, own)}
     for name in dict.fromkeys(file.path for file in election.inputs if file.role == "candidates"):
         with suppress(Problems):  # a list in a text
@@ -250,10 +253,27 @@ def beside_candidates(election: Election) -> Iterator[Unused]:
                 lines = (quoted_line(texts) for texts in notes if not is_likely_name(texts[-1]))  # of another vote
                 undoing = (line for line in _undoing(texts for texts in apart if texts[2:]) if "票" in line)
                 if NUMBER_HEADING not in grid.texts:
-                    yield from _notes(grid, (*undoing, *lines), own) if grid.visible else ()
+                    yield from (
+                        _notes(grid, (*undoing, *lines, *_singled_out(grid, people, told)), own) if grid.visible else ()
+                    )
                 elif rows[1:] and not holds_rulings(grid.sheet) and not any(map("".join(chain(*rows)).count, people)):
                     heads = next((texts for texts in rows if NUMBER_HEADING in texts), [NUMBER_HEADING])
                     yield from _notes(grid, (quoted_line(heads), *_undoing(rows)), own)  # the rest may be of people
+
+
+def _singled_out(grid: Grid, people: Sequence[str], told: str) -> Iterator[str]:
+    """Yield what a column says of just one or two candidates, unless it was `told`: under any heading it is a note."""
+    named = grid.told(lambda text: name_key(text) in people)[grid.codes[:_KEPT, :_KEPT]]
+    if not named.any():
+        return
+    names = int(named.sum(axis=1).argmax())
+    rows = np.flatnonzero(named[names]).tolist()
+    for column in range(len(named)):
+        heading = next((text for row in range(rows[0])[::-1] if (text := grid.text(row, column).strip())), "")
+        cells = [(grid.text(row, names), text) for row in rows if (text := grid.text(row, column).strip())]
+        if len(cells) <= min(2, len(rows) // 3) and not _OF_A_CANDIDATE.search(heading):
+            words = (cell for cell in cells if not (cell[1].isascii() or describes(cell[1]) or cell[1] in told))
+            yield from (quoted_line([name, heading, text]) for name, text in words)
 
 
 def _undoing(rows: Iterable[Sequence[str]]) -> Iterator[str]:

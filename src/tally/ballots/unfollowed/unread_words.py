@@ -13,11 +13,11 @@ from functools import cache
 import numpy as np
 
 from tally.ballots.about_candidates import PERSONAL, tells_of_people
+from tally.ballots.addresses import without_addresses
 from tally.ballots.ballot_columns import NUMBER_HEADING, REMARK_HEADING, VOID_HEADING, ballot_column
 from tally.ballots.ballot_numbers import number_key
 from tally.ballots.form_headings import noted_columns
 from tally.ballots.headings import BOOKKEEPING, HEADER_WITHIN, folded, is_write_in
-from tally.ballots.notes.addresses import without_addresses
 from tally.ballots.remarks import (
     BLANK_BALLOT,
     Cell,

@@ -1,4 +1,4 @@
-"""A note in a list of people belongs to whom it names, and is seen under whatever heading it stands."""
+"""A note in a list of people belongs to whom it names, and is seen in any column of remarks."""
 
 from __future__ import annotations
 
@@ -32,8 +32,9 @@ def test_the_one_who_is_named_has_left(beside: tuple[str, ...], tmp_path: Path) 
     assert [name for name in SIX if f'withdrawn = ["{name}"]' in said] == ["孙惊蛰"]
 
 
-def test_who_leaves_may_name_another(tmp_path: Path) -> None:
-    said = counted(tmp_path, "", "已退出，由孙惊蛰接替").err
+@pytest.mark.parametrize("note", ["已退出，由孙惊蛰接替", "已调离，继任：孙惊蛰", "退选：王小满，新增：孙惊蛰"])
+def test_who_leaves_may_name_another(note: str, tmp_path: Path) -> None:
+    said = counted(tmp_path, "", note).err
     assert [name for name in SIX if f'withdrawn = ["{name}"]' in said] == ["王小满"]
 
 
@@ -42,7 +43,7 @@ def test_who_leaves_may_name_another(tmp_path: Path) -> None:
     [
         ("组织意见", "县委未批准", True),
         ("其他", "弃选", True),
-        ("健康状况", "高血压", False),
+        ("婚姻状况", "离异", False),
         ("单位", "财政所", False),
     ],
 )
@@ -55,7 +56,7 @@ def test_a_note_is_followed_before_it_is_deleted(tmp_path: Path) -> None:
     assert (run.status, "先照它改好" in run.err, 'withdrawn = ["孙惊蛰"]' in run.err) == (1, True, True)
 
 
-@pytest.mark.parametrize(("label", "said"), [("预备党员：", True), ("召集人：", False)])
+@pytest.mark.parametrize(("label", "said"), [("预备党员：", True), ("预备党员培养人", False)])
 def test_a_small_list_beside_the_roster(label: str, said: bool, tmp_path: Path) -> None:
     people = [*SIX, *(f"钱{chr(0x5C71 + at)}" for at in range(15))]
     rows = [[name, "正式党员", "", {9: label, 10: "孙惊蛰"}.get(at, "")] for at, name in enumerate(people)]

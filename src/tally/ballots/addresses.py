@@ -17,10 +17,17 @@ from tally.sheets.grid import Grid
 _PRIVATE = regex(
     "(家庭|现|居|联系|通讯|户籍)?[住地]址|(联系|办公|家庭)?(电话|手机)(号码?)?|联系方式|(身份证|银行卡)(号码?)?"
 )  # headings
-_A_NAME = regex(r"[^\W\d]{2,4}|[^\W\d]{1,8}·[^\W\d]{1,8}")
-_WHERE = regex(r"\d{4}|[\d村组号室楼路街巷镇乡区屯庄苑园元栋]\W*$")
-_OF_THE_COUNT = regex("[票选录]|赞成|弃权|反对")
+_A_NAME = regex(r"(?!.*(注|说明|提[示醒]|补充|更正|另外|其他|情况))([^\W\d]{2,4}|[^\W\d]{1,8}·[^\W\d]{1,8})")
+_OF_A_PERSON = regex(
+    r"(?<!\d)(?<!0\.)\d{11,}[Xx]?|(\d{1,3}\.){3}\d{1,3}|(?<!\d)(1\d\d[ -]\d{4}[ -]\d{4}|0\d{2,3}-\d{7,8})"
+)  # telephone, identity card, IP address
+_OF_THE_COUNT = regex("[的选有张投领]票|赞成|弃权|反对|候选")
 _MOST = 2000  # rows
+
+
+def masked(text: str) -> str:
+    """Return a text in one line, without the numbers of anybody's phone or identity card."""
+    return _OF_A_PERSON.sub("***", " ".join(text.split()))
 
 
 def without_addresses(grid: Grid, *, nameless: bool = False) -> Grid:
@@ -41,7 +48,7 @@ def without_addresses(grid: Grid, *, nameless: bool = False) -> Grid:
 
 def _is_address(text: str) -> bool:
     """Whether a cell holds what its heading promises: people write notes wherever there is room."""
-    return _WHERE.search(text) is not None and not _OF_THE_COUNT.search(text) and not weight(text)
+    return not _OF_THE_COUNT.search(text) and not weight(text)
 
 
 def _of_people(grid: Grid) -> Iterator[tuple[int, int, list[int]]]:

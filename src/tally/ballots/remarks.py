@@ -15,6 +15,7 @@ from functools import cached_property, lru_cache
 import numpy as np
 import numpy.typing as npt
 
+from tally.ballots.addresses import masked
 from tally.ballots.ballot_columns import ballot_column
 from tally.ballots.ballot_numbers import number_key
 from tally.ballots.headings import HEADER_WITHIN, folded
@@ -320,5 +321,5 @@ def _contradicted(where: str, text: str) -> Problem:
 def correcting_note(where: str, text: str) -> Problem:
     """Return the problem of a note that corrects ballots elsewhere (T509). People mend what is quoted and delete the
     note, so it is quoted whole, or with a sign of each gap."""
-    found = say("“{text}”说的是某张选票，计票时不会照它改", text=shortened(" ".join(text.split()), _QUOTED))
+    found = say("“{text}”说的是某张选票，计票时不会照它改", text=shortened(masked(text), _QUOTED))
     return error("T509", where, found, say("对照选票改好那张票的录入，再删去这句话，或写明“已更正”"))

@@ -22,7 +22,7 @@ from tally.names.titles import is_likely_name
 from tally.sheets.grid import Grid
 
 SAYS_NOTHING = frozenset({"有效", "否", *"0无-—/"})  # under 整票无效 or 另选他人
-_PASSED = frozenset({"", "是", "√", "有效", "1", "true", "yes"})  # under 是否有效 or 核对
+_PASSED = frozenset({"", "是", "√", "有效", "1", "true", "yes", "y"})  # under 是否有效 or 核对
 
 
 def typed_columns(grid: Grid, row: int, columns: Iterable[int], rows: Rows, profile: Profile) -> dict[int, str]:

@@ -14,7 +14,7 @@ from operator import itemgetter
 
 import numpy as np
 
-from tally.ballots.addresses import without_addresses
+from tally.ballots.addresses import masked, without_addresses
 from tally.ballots.ballot_columns import NUMBER_HEADING, REMARK_HEADING
 from tally.ballots.foot import is_called_total
 from tally.ballots.form_headings import ACCOUNT
@@ -45,12 +45,9 @@ _HEADINGS, _A_LINE = 3, 4  # rows: over a table, and that one line of the screen
 _FEW = 12  # ballots, among which every text may be another
 _MOST = 2000  # texts of a column that are looked at
 _LONGEST = 100  # characters of a line; of a longer one both ends are kept
-_OF_A_PERSON = regex(
-    r"(?<!\d)(?<!0\.)\d{11,}[Xx]?|(\d{1,3}\.){3}\d{1,3}|(?<!\d)(1\d\d[ -]\d{4}[ -]\d{4}|0\d{2,3}-\d{7,8})"
-)  # telephone, identity card, IP address
 _OF_A_FORM = regex("(?i)来源(详情)?|来自IP|提交(答卷)?时间")  # headings
-# Headings of what is read, or nobody's business.
-_OF_A_CANDIDATE = regex("^(备注|提名人?|区分)$|拟任|职[务称]|性别|民族|简历|表现|[业实]绩|奖|址|电话|健康|家庭|配偶")
+# Other columns that single somebody out tell of health, kin or a reprimand. 备注 itself is read.
+_OF_REMARKS = regex("|其[他它]|附?注|备注.{1,2}|(调整|变动|提名|参选)?(情况)?(说明)?|.{0,4}意见")
 _OF_THE_PAGE = regex(r"[第共页\W]*|第1页，共99页|\w+\s\w+选票录入表（应选\d+名）")  # as the entry workbook is printed
 _OF_THE_COVER = regex(
     r"(录入|复核|监票)人：|第\W*\w?\W*份录入\W*共\W*\w?\W*份|选票类别|应[选到]|候选人|实到|发出|收回|已录入|[有无]效|核对|相符|一致"
@@ -262,7 +259,7 @@ def beside_candidates(election: Election) -> Iterator[Unused]:
 
 
 def _singled_out(grid: Grid, people: Sequence[str], told: str) -> Iterator[str]:
-    """Yield what a column says of just one or two candidates, unless it was `told`: under any heading it is a note."""
+    """Yield what a further column of remarks says of just one or two candidates, unless it was `told`."""
     named = grid.told(lambda text: name_key(text) in people)[grid.codes[:_KEPT, :_KEPT]]
     if not named.any():
         return
@@ -271,7 +268,7 @@ def _singled_out(grid: Grid, people: Sequence[str], told: str) -> Iterator[str]:
     for column in range(len(named)):
         heading = next((text for row in range(rows[0])[::-1] if (text := grid.text(row, column).strip())), "")
         cells = [(grid.text(row, names), text) for row in rows if (text := grid.text(row, column).strip())]
-        if len(cells) <= min(2, len(rows) // 3) and not _OF_A_CANDIDATE.search(heading):
+        if len(cells) <= min(2, len(rows) // 3) and _OF_REMARKS.fullmatch(heading):
             words = (cell for cell in cells if not (cell[1].isascii() or describes(cell[1]) or cell[1] in told))
             yield from (quoted_line([name, heading, text]) for name, text in words)
 
@@ -342,7 +339,7 @@ def _texts(grid: Grid, cells: Codes) -> list[str]:
 
 def quoted_line(texts: Sequence[str]) -> str:
     """Return texts as one line in quotation marks, fit for the hall's screen: short, without anybody's numbers."""
-    line = _OF_A_PERSON.sub("***", " ".join(" ".join(texts).split()))
+    line = masked(" ".join(texts))
     return f"“{shortened(line, _LONGEST)}”" if line else ""
 
 

@@ -25,6 +25,7 @@ VOID_WORDS = {
     "超选": VoidReason.OVERVOTE,
 }
 _OVERVOTED = ("所选人数多于应选名额", "所选人数多于应选人数", "多选")  # as the papers and the regulation put it
+_IN_PART = regex(r"^\s*(部分|[此该本][格栏项人])(无效|作废)\s*$")
 TO_VOID = say("无效票要在“整票无效”一列逐张写明原因，写在别处不算；不是无效票的，不用写")
 # May also say how many people a ballot chose, or how many votes somebody got.
 UNSURE_TIMES = frozenset(
@@ -86,6 +87,8 @@ def _void_reason(text: str) -> Hashable | None:
 
 def with_void(remedy: Message, text: str) -> Message:
     """Return the advice to delete a text; where it may say which ballots are void, how to say that comes first."""
+    if _IN_PART.search(text):
+        return say("只是一格无效的，在那一格写“无法辨认”，不要填“整票无效”；{rest}", rest=remedy)
     return say("{one}；{rest}", one=TO_VOID, rest=remedy) if OF_VALIDITY.search(text) else remedy
 
 

@@ -112,6 +112,8 @@ def unmarked_rows(
         blank_said = grid.told(says_blank)[remarks]
         spoken = grid.told(_is_no_approval)[remarks] if all_approved else ~blank[remarks] & ~blank_said
         instead = ~marked & spoken
+        if grid.formula_cells:  # one that calls every empty row blank has seen no ballot
+            blank_said &= np.array([grid.cell_of(row, headings.remark) not in grid.formula_cells for row in rows], bool)
         marked |= instead | blank_said
     last = np.flatnonzero(marked)
     end = int(last[-1]) + 1 if len(last) else 0

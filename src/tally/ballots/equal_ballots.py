@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 
 import numpy as np
 
@@ -247,25 +247,35 @@ def _no_heaps(grid: Grid, column: int, rows: Rows, times: Rows) -> Iterator[Prob
 
 
 def _heap_twice(grid: Grid, column: int, rows: Rows, batch: Batch, times: Rows) -> list[Problem]:
-    """Warn of two heaps with the same marks where all other ballots were sorted into one row for each kind (T883)."""
-    if not _SORTED <= len(rows) <= _MOST_KINDS:
+    """Warn of two heaps with the same marks where all other ballots were sorted into one row for each kind, and of
+    two great ones where no other heap stands twice (T883)."""
+    if len(rows) > _MOST_KINDS:
         return []
     named = {name.ballot for name in batch.write_ins}
     kinds: dict[bytes, list[int]] = defaultdict(list)
     for at in (at for at in range(len(rows)) if at not in named and not batch.void[at]):
         kinds[batch.marks[:, at].tobytes()].append(at)
     twice = [heaps for heaps in kinds.values() if heaps[1:]]
-    if len(twice) != 1 or len(kinds) < _SORTED or len(twice[0]) > 2 or min(times[twice[0]]) < 2:
+    alone = len(twice) == 1 and len(kinds) >= _SORTED and len(twice[0]) == 2 and min(times[twice[0]]) > 1
+    if not (pair := twice[0] if alone else _great_twice(kinds.values(), times)):
         return []
-    first, second = twice[0]
-    found = say(
-        "这一行（{count}张）与第{row}行（{other}张）的符号相同，都已计入；别的画法都只有一行",
-        count=int(times[second]),
-        row=grid.row_number(int(rows[first])),
-        other=int(times[first]),
-    )
+    first, second = pair
+    both = {"count": int(times[second]), "row": grid.row_number(int(rows[first])), "other": int(times[first])}
+    found = say("这一行（{count}张）与第{row}行（{other}张）的符号相同，都已计入；别的画法都只有一行", **both)
+    found = found if alone else say("这一行（{count}张）与第{row}行（{other}张）的符号相同，都已计入", **both)
     remedy = say("对照这两摞票：录了两遍的删去一行，复制了没有改的改正符号；确是两摞的，不用改")
     return [warning("T883", grid.place(int(rows[second]), column), found, remedy)]
+
+
+def _great_twice(kinds: Collection[Sequence[int]], times: Rows) -> list[int]:
+    """Return the only two heaps of one kind. Two teams in one sheet have their largest heap in common: so they must be
+    neighbours, or other heaps must show that all ballots were sorted at once."""
+    heaps = [own for rows in kinds if (own := [at for at in rows if times[at] >= _SORTED])]
+    twice = [rows for rows in heaps if rows[1:]]
+    if len(twice) != 1 or twice[0][2:]:
+        return []
+    once = heaps[2:] and sum(len(rows) > 1 for rows in kinds) == 1
+    return twice[0] if twice[0][1] == twice[0][0] + 1 or once else []
 
 
 def ballots_of_rows(grid: Grid, column: int | None, rows: Rows) -> tuple[Rows, list[Problem]]:

@@ -33,6 +33,7 @@ from tally.ballots.sums_beside import sums_that_differ
 from tally.ballots.suspicion import struck_beside, suspicious
 from tally.ballots.team_column import teams_of
 from tally.ballots.unsigned_names import unprovided
+from tally.ballots.untouched_rows import untouched_rows
 from tally.ballots.untyped_column import told_of_untyped
 from tally.ballots.written_cells import (
     Rows,
@@ -115,6 +116,7 @@ def read_matrix(
     problems += without_number(grid, headings, blank, rows)
     found, tail = unmarked_rows(grid, headings, blank, rows, method, contest.seats)
     problems += found if stretch or finished else found + tail
+    problems += [] if stretch else untouched_rows(grid, headings, rows, method.legend)
     problems += unlabelled_sums(grid, rows, headings.number, headings.candidates)
     if headings.number is not None:
         told = {problem.place for problem in found if problem.code == "T343"}

@@ -12,7 +12,7 @@ from tally.counting.kernel import count
 from tally.domain.ballot import Batch
 from tally.domain.count import ahead
 from tally.domain.election import Contest, Election, Method
-from tally.domain.legend import Mark, read_mark
+from tally.domain.legend import Mark, fold, read_mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.double_entry.difference import Difference, Found
@@ -51,6 +51,19 @@ def like_neither(
         shown = in_short([*dict.fromkeys(numbers)])
         said = say("票号{numbers}：核定以后与两份录入都不同，可能是拖下来的", numbers=shown)
         yield warning("T883", contest.office, said, say("对照这几张选票；录错的改正，没有错的不用改"))
+
+
+def ticked_off(contest: Contest, differences: Sequence[Found], settled: Mapping[int, str]) -> Iterator[Problem]:
+    """Warn where 核定 has nothing but √, which may say "checked", or nothing but 1 and 2, which may name an entry and
+    would then mean other marks (T613)."""
+    cells = [(one, fold(settled[id(one)])) for one in differences if isinstance(one.first, Typed)]
+    signs = {text for _, text in cells}
+    of_marks = {one.column for one, _ in cells} <= {who.key for who in contest.candidates}
+    numbered = signs <= {"1", "2"} and any(fold(one.a if text == "1" else one.b) != text for one, text in cells)
+    if signs == {"√"} or (of_marks and numbered):
+        said = say("“核定”一列填的都是 {signs}，已当作票上这一格画的符号", signs=tuple(sorted(signs)))
+        remedy = say("是“核对过”或“第几份”的意思的，改填 甲 或 乙，再核定一次；是照票填的，不用改")
+        yield warning("T613", contest.office, said, remedy)
 
 
 def all_for_one(

@@ -26,7 +26,7 @@ from tally.records.beside.other_candidates import margin_in_doubt
 from tally.records.beside.other_results import counted_for_another_end
 from tally.records.beside.saved_early import saved_early
 from tally.records.beside.superseded import superseded
-from tally.records.beside.unread_rules import unread_rules
+from tally.records.beside.unread_rules import later_settings, unread_rules
 from tally.records.beside.unused_ballots import MOST_BALLOTS, MOST_FILES, other_ballots, piles_of
 from tally.records.beside.workbooks import MOST_BYTES
 from tally.records.lying_about import unread_texts
@@ -64,7 +64,7 @@ def second_thoughts(
         # These say better what is wrong with their lines.
         lines = {one.found.values.get("line") for one in unfinished} - {None}
         problems = [one for one in problems if one.found.values.get("note") not in lines] + unfinished
-        problems += (*without_effect(election, record), *unread_rules(election))
+        problems += (*without_effect(election, record), *unread_rules(election), *later_settings(election, problems))
         problems += barred_elsewhere(election, record, (*election.remarks, *problems))
         elected = {name_key(name) for contest in record["contests"] for name in contest["outcome"]["elected"]}
         problems += margin_in_doubt(election, asked_about=elected)

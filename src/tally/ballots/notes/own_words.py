@@ -66,10 +66,13 @@ IN_ALL = r"(?:^|\W|本表|以上|全部|张(?=收))((?:共|[共合总]计|共?�
 def called_opposed(grid: Grid, name: str, piles: Sequence[Pile]) -> Iterator[Problem]:
     """Warn where a sheet without any opposing mark speaks of votes against, and never of votes for (T878): in a vote
     between two, nothing else shows that those crossed out were ticked."""
-    words = [name, grid.sheet, *map(grid.texts.__getitem__, grid.texts.words)] if _none_opposed(piles) else []
+    noughts = piles and "0" in grid.texts and not grid.told(lambda text: fold(text) in ("○", "×")).any()
+    unsaid = _none_opposed(piles) or (noughts and _AGAINST.search(f"{name} {grid.sheet}"))
+    words = [name, grid.sheet, *map(grid.texts.__getitem__, grid.texts.words)] if unsaid else []
     against = next((text for text in words if _AGAINST.search(text)), None)
     if against and not any(re.search("(?<!不)(赞成|同意)|(?<![未不没])得票", text) for text in words):
         found = say("写着“{text}”，表里的符号却都读作赞成", text=against.strip()[:30])
+        found = found if _none_opposed(piles) else say("写着“{text}”，请核对表里的 1 和 0 哪个是赞成", **found.values)
         yield warning("T878", grid.place(), found, say("对照选票：录的是不赞成的，改成每个人都照选票录入符号"))
 
 

@@ -33,6 +33,7 @@ def like_piles(canvass: Canvass) -> Iterator[Problem]:
         replace(result, piles=tuple(one for one in result.piles if not is_distinct(canvass.election, one.name)))
         for result in canvass.results
     ]
+    heaps: dict[tuple[int, ...], str] = {}
     for result in results:
         known: dict[object, Pile] = {}
         for pile in result.piles:
@@ -44,7 +45,7 @@ def like_piles(canvass: Canvass) -> Iterator[Problem]:
         yield from [*_nearly_equal(result.piles)] or [*_not_typed_over(sheets)] or islice(_counted_again(result), 1)
         yield from _without_its_crosses(result.piles)
         singly = typed_singly(canvass, result)
-        yield from islice(chain(_edited(result), _same_heaps(result, singly), _same_rows(result, singly)), 1)
+        yield from islice(chain(_edited(result), _same_heaps(canvass, result, heaps), _same_rows(result, singly)), 1)
     if not any(one.code == "T883" for one in canvass.remarks):
         yield from islice(_column_again(results), 1)
 
@@ -112,12 +113,18 @@ def _edited(result: ContestResult) -> Iterator[Problem]:
         yield warning(COPY, [*piles][second], found, _LOOK_AGAIN)
 
 
-def _same_heaps(result: ContestResult, singly: Sequence[Pile]) -> Iterator[Problem]:
-    """Ask about a pile whose 张数 are row for row another's. Those that only fall may well be, in teams of one size."""
-    known: dict[tuple[int, ...], str] = {}
+def _same_heaps(canvass: Canvass, result: ContestResult, of_sheets: dict[tuple[int, ...], str]) -> Iterator[Problem]:
+    """Ask about a pile whose 张数 are row for row another's. Those that only fall may well be, in teams of one size.
+
+    `of_sheets` gathers those of every contest that has a sheet to itself: two in one row share their 张数.
+    """
+    singly, known = typed_singly(canvass, result), dict(of_sheets)
+    sheets = {one.place.rpartition(" › ")[0] for one in canvass.remarks if one.code == "T325"}
     for name, marks in ((one.name, one.marks) for one in result.piles if one.marks is not None and one not in singly):
         sizes = [len([*heap]) for _, heap in groupby(order_of(marks).tolist())]
         told = len({*sizes}) >= _SIZES + (sizes == sorted(sizes, reverse=True)) * 2
+        if name in sheets:
+            of_sheets.setdefault(tuple(sizes), name)
         if told and (first := known.setdefault(tuple(sizes), name)) != name:
             found = say("各行的张数与 {first} 的一行行相同：可能是另存以后没有改张数", first=first)
             yield warning(COPY, name, found, _LOOK_AGAIN)

@@ -1,0 +1,51 @@
+"""Rows that were laid out with a sign in every cell, and that nobody may have touched since (没有动过的行).
+
+A sheet of tick boxes has FALSE or □ wherever nobody clicked, and some typists fill theirs with 0 beforehand. There a
+ballot that was skipped leaves no empty row.
+"""
+
+from __future__ import annotations
+
+import numpy as np
+
+from tally.ballots.ballot_columns import BALLOT_COLUMNS
+from tally.ballots.ballot_numbers import in_short
+from tally.ballots.headings import Headings
+from tally.ballots.written_cells import Rows, filled
+from tally.domain.legend import Legend, Mark, fold
+from tally.domain.message import say
+from tally.domain.problem import Problem, error, warning
+from tally.sheets.grid import Grid
+
+_UNTICKED = ("0", "false", "□")
+_FEW = 3  # candidates; among so few, electors do oppose all
+
+
+def untouched_rows(grid: Grid, headings: Headings, rows: Rows, legend: Legend) -> list[Problem]:
+    """Say which rows have such a sign for every candidate and nothing else (T684, a warning); refuse a sheet that has
+    no others (T338). Any 备注 that was typed shows that somebody looked at the ballot."""
+    signs = {
+        own
+        for own, drawn in legend.typed
+        if legend.meanings[own] is not Mark.APPROVE
+        and (not drawn or (own.lower() in _UNTICKED and len(headings.candidates) > _FEW))
+    }
+    if not (signs and headings.candidates and len(rows)):
+        return []
+    used = grid.used(*(grid.codes[column, rows] for column in headings.candidates))
+    preset = grid.among([code for code in used if fold(grid.texts[code]) in signs])
+    seen = (at for kind, at in headings.of_ballot.items() if BALLOT_COLUMNS[kind].on_the_paper or kind == "remark")
+    touched = filled(grid, headings.candidates, rows, preset)
+    touched |= filled(grid, (headings.candidates[0], *headings.names.values(), *seen), rows, grid.blank() | preset)
+    if not (left := rows[~touched].tolist()):
+        return []
+    first, sign = headings.candidates[0], grid.text(left[0], headings.candidates[0]).strip()
+    remedy = say("对照选票：漏录的补录；票上确实一个人也没有选的，备注写“已核对”")
+    if not np.any(touched):
+        return [error("T338", grid.place(), say("每一格都是 {sign}，这张表可能还没有录入", sign=sign), remedy)]
+    if headings.number is None:
+        which = say("第{row}行", row=in_short([str(grid.row_number(row)) for row in left]))
+    else:
+        which = say("票号{numbers}", numbers=in_short([grid.text(row, headings.number).strip() for row in left]))
+    found = say("{ballots}每一格都是 {sign}，可能还没有录入；已按一个人也没有选计", ballots=which, sign=sign)
+    return [warning("T684", grid.place(left[0], first), found, remedy)]

@@ -1,0 +1,122 @@
+"""What stood in a sheet before anybody typed, or was copied and half changed, is not taken for a ballot unasked."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Sequence
+from pathlib import Path
+
+import pytest
+
+from building import TEN, a_folder, a_whole_folder, a_workbook, ballot_rows
+from cli.test_one_cause_among_piles import HEAD, SIX, ballots
+from cli.test_one_way_on import codes
+from office import needs_office, saved_as
+from running import Run, tally
+from typists import settled
+
+pytestmark = pytest.mark.long
+
+Signs = tuple[object, object, str]  # ticked, not ticked, and the line that says so
+BOXES: list[Signs] = [
+    (True, False, '"TRUE" = "○", "FALSE" = ""'),
+    ("☑", "☐", '"☑" = "○", "☐" = ""'),
+    (1, 0, '"1" = "○", "0" = "×"'),
+]
+
+
+def ticked(folder: Path, signs: Signs, skipped: Sequence[int], remark: str = "") -> Run:
+    a_folder(folder, names=SIX, seats=5, present=30, extra=f"[input]\ntyped = {{ {signs[2]} }}")
+    rows = [
+        [number, *(signs[mark == "×" or number in skipped] for mark in ballot), remark * (number in skipped)]
+        for number, ballot in enumerate(ballots(30), 1)
+    ]
+    return tally("count", a_workbook(folder / "票.xlsx", {"党委委员": [[*HEAD, "备注"], *rows]}).name, cwd=folder)
+
+
+@pytest.mark.parametrize("signs", BOXES)
+def test_rows_that_nobody_clicked(signs: Signs, tmp_path: Path) -> None:
+    asked, answered = ticked(tmp_path / "a", signs, (7, 30)), ticked(tmp_path / "b", signs, (7, 30), "已核对")
+    assert (codes(asked), "票号7、30每一格" in asked.err, codes(answered)) == (["T684"], True, [])
+    assert tally("verify", cwd=tmp_path / "a").status == 0
+
+
+@pytest.mark.parametrize("signs", BOXES)
+def test_a_sheet_that_nobody_clicked(signs: Signs, tmp_path: Path) -> None:
+    run = ticked(tmp_path, signs, range(31))
+    assert (run.status, codes(run)) == (1, ["T338"])
+
+
+@needs_office
+def test_a_formula_that_calls_empty_rows_blank(tmp_path: Path) -> None:
+    head, *rows = ballot_rows([*ballots(10), "______", *ballots(10, 2)], HEAD)
+    noted = [[*row, f'=IF(COUNTA(B{at}:G{at})=0,"空白票","")'] for at, row in enumerate(rows, 2)]
+    folder = a_folder(tmp_path / "town", names=SIX, seats=5, present=21)
+    saved_as("xlsx", folder, a_workbook(tmp_path / "票.xlsx", {"党委委员": [[*head, "备注"], *noted]}))
+    assert "按空白票计：票号11" in tally("count", "票.xlsx", cwd=folder).err
+
+
+def heaps(kinds: Sequence[int], sizes: Sequence[int], names: Sequence[str] = SIX) -> list[Sequence[object]]:
+    rows = ([*("○×"[at == out] for at in range(6)), size] for out, size in zip(kinds, sizes, strict=True))
+    return [[*names, "张数"], *rows]
+
+
+@pytest.mark.parametrize(
+    ("kinds", "sizes", "asked"),
+    [
+        ((5, 5, 3), (20, 28, 3), True),
+        ((5, 3, 5, 2), (20, 7, 28, 6), True),
+        ((5, 5, 3, 2, 3), (20, 28, 6, 2, 1), True),
+        pytest.param((5, 5, 5, 4), (20, 20, 8, 9), False, id="bundles of twenty"),
+        pytest.param((5, 4, 5, 4), (20, 7, 18, 9), False, id="two teams"),
+        pytest.param((5, 3, 5, 2), (20, 1, 18, 2), False, id="two teams of one mind"),
+    ],
+)
+def test_a_heap_copied_without_moving_its_cross(
+    kinds: list[int], sizes: list[int], asked: bool, tmp_path: Path
+) -> None:
+    a_folder(tmp_path, names=SIX, seats=5, present=sum(sizes))
+    a_workbook(tmp_path / "票.xlsx", {"党委委员": heaps(kinds, sizes)})
+    assert ("的符号相同" in tally("count", "票.xlsx", cwd=tmp_path).err) is asked
+
+
+@pytest.mark.parametrize("shared", [False, True])
+def test_sizes_left_from_the_other_committee(shared: bool, tmp_path: Path) -> None:
+    sizes, others = (17, 31, 4, 9, 2, 7), ("冯立夏", "许芒种", "吕处暑", "施寒露", "陈霜降", "杨冬至")
+    one, other = heaps(range(6), sizes), heaps((3, 5, 0, 1, 2, 4), sizes, others)
+    abreast = [["党委委员", *[""] * 5, "纪委委员"], *([*a[:-1], *b] for a, b in zip(one, other, strict=True))]
+    a_workbook(tmp_path / "票.xlsx", {"选票": abreast} if shared else {"党委委员": one, "纪委委员": other})
+    run = tally("count", "票.xlsx", "--seats", "5,5", cwd=tmp_path)
+    assert (run.status, "没有改张数" in run.err) == (0, not shared)
+
+
+@pytest.mark.parametrize(("signs", "answer", "asked"), [("√×", "√", True), ("12", "2", True), ("12", "乙", False)])
+def test_a_settlement_that_may_mean_checked(signs: str, answer: str, asked: bool, tmp_path: Path) -> None:
+    a_folder(tmp_path, extra='[input]\ntyped = { "√" = "○", "1" = "○", "2" = "×" }')
+    for name, first in (("a", "○○××"), ("b", "○○○×")):
+        marks = [one.translate(str.maketrans("○×", signs)) for one in (first, *TEN[1:])]
+        a_workbook(tmp_path / f"{name}.xlsx", {"党委委员": ballot_rows(marks)})
+    tally("reconcile", "a.xlsx", "b.xlsx", "--out", "核对.xlsx", cwd=tmp_path)
+    settled(tmp_path / "核对.xlsx", [answer])
+    run = tally("reconcile", "a.xlsx", "b.xlsx", "--apply", "核对.xlsx", "--out", "定.xlsx", cwd=tmp_path)
+    assert (run.status, "T613" in codes(run)) == (0, asked)
+
+
+@pytest.mark.parametrize(("sheet", "asked"), [("反对票", True), ("党委委员", False)])
+def test_ones_and_noughts_called_votes_against(sheet: str, asked: bool, tmp_path: Path) -> None:
+    a_folder(tmp_path, names=SIX[:2], seats=1, present=5, extra='[input]\ntyped = { "1" = "○", "0" = "×" }')
+    a_workbook(tmp_path / "票.xlsx", {sheet: ballot_rows(["10", "01", "10", "10", "01"], HEAD[:3])})
+    assert ("T878" in codes(tally("count", "票.xlsx", cwd=tmp_path))) is asked
+
+
+def test_a_cell_called_void_in_part_voids_no_ballot(tmp_path: Path) -> None:
+    said = tally("count", "ballots.xlsx", cwd=a_whole_folder(tmp_path, [(*"○○×", "部分无效"), *TEN])).err
+    assert ("在那一格写“无法辨认”" in said, "逐张写明原因" in said) == (True, False)
+
+
+@pytest.mark.parametrize(("name", "later", "said"), [("选举", 60, 1), ("election(1)", 60, 1), ("选举", -60, 0)])
+def test_settings_saved_under_another_name(name: str, later: int, said: int, tmp_path: Path) -> None:
+    own, other = a_whole_folder(tmp_path) / "election.toml", tmp_path / f"{name}.toml"
+    other.write_text(f'{own.read_text("utf-8")}withdrawn = ["甲一"]', "utf-8")
+    os.utime(other, (own.stat().st_mtime + later,) * 2)
+    assert codes(tally("count", "ballots.xlsx", cwd=tmp_path)) == ["T873"] * said

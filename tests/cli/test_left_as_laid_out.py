@@ -19,7 +19,7 @@ pytestmark = pytest.mark.long
 
 Signs = tuple[object, object, str]  # ticked, not ticked, and the line that says so
 BOXES: list[Signs] = [
-    (True, False, '"TRUE" = "○", "FALSE" = ""'),
+    (True, False, '"true" = "○", "false" = ""'),
     ("☑", "☐", '"☑" = "○", "☐" = ""'),
     (1, 0, '"1" = "○", "0" = "×"'),
 ]
@@ -94,10 +94,10 @@ def test_sizes_left_from_the_other_committee(shared: bool, tmp_path: Path) -> No
 def test_a_settlement_that_may_mean_checked(signs: str, answer: str, asked: bool, tmp_path: Path) -> None:
     a_folder(tmp_path, extra='[input]\ntyped = { "√" = "○", "1" = "○", "2" = "×" }')
     for name, first in (("a", "○○××"), ("b", "○○○×")):
-        marks = [one.translate(str.maketrans("○×", signs)) for one in (first, *TEN[1:])]
+        marks = [one.translate(str.maketrans("○×", signs)) for one in (*[first] * 3, *TEN[3:])]
         a_workbook(tmp_path / f"{name}.xlsx", {"党委委员": ballot_rows(marks)})
     tally("reconcile", "a.xlsx", "b.xlsx", "--out", "核对.xlsx", cwd=tmp_path)
-    settled(tmp_path / "核对.xlsx", [answer])
+    settled(tmp_path / "核对.xlsx", [answer] * 3)
     run = tally("reconcile", "a.xlsx", "b.xlsx", "--apply", "核对.xlsx", "--out", "定.xlsx", cwd=tmp_path)
     assert (run.status, "T613" in codes(run)) == (0, asked)
 

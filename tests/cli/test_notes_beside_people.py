@@ -25,14 +25,24 @@ def counted(folder: Path, *beside: str, below: str = "") -> Run:
 
 
 @pytest.mark.parametrize(
-    "beside", [("退出人员", "孙惊蛰"), ("", "孙惊蛰已退出"), ("", "已退出：", "孙惊蛰"), ("", "退选：孙惊蛰")]
+    "beside",
+    [
+        ("退出人员", "孙惊蛰"),
+        ("", "孙惊蛰已退出"),
+        ("", "已退出：", "孙惊蛰"),
+        ("", "退选：孙惊蛰"),
+        ("", "孙惊蛰同志因工作调动，不再作为候选人"),
+        ("", "取消孙惊蛰的候选人资格"),
+    ],
 )
 def test_the_one_who_is_named_has_left(beside: tuple[str, ...], tmp_path: Path) -> None:
     said = counted(tmp_path, *beside).err
     assert [name for name in SIX if f'withdrawn = ["{name}"]' in said] == ["孙惊蛰"]
 
 
-@pytest.mark.parametrize("note", ["已退出，由孙惊蛰接替", "已调离，继任：孙惊蛰", "退选：王小满，新增：孙惊蛰"])
+@pytest.mark.parametrize(
+    "note", ["已退出，由孙惊蛰接替", "已调离，继任：孙惊蛰", "因与孙惊蛰是亲属退出", "退选：王小满，新增：孙惊蛰"]
+)
 def test_who_leaves_may_name_another(note: str, tmp_path: Path) -> None:
     said = counted(tmp_path, "", note).err
     assert [name for name in SIX if f'withdrawn = ["{name}"]' in said] == ["王小满"]

@@ -21,7 +21,7 @@ _A_NAME = regex(r"(?!.*(注|说明|提[示醒]|补充|更正|另外|其他|情�
 _OF_A_PERSON = regex(
     r"(?<!\d)(?<!0\.)\d{11,}[Xx]?|(\d{1,3}\.){3}\d{1,3}|(?<!\d)(1\d\d[ -]\d{4}[ -]\d{4}|0\d{2,3}-\d{7,8})"
 )  # telephone, identity card, IP address
-_OF_THE_COUNT = regex("[的选有张投领]票|赞成|弃权|反对|候选")
+_OF_THE_COUNT = regex("[的选有张投领]票|票箱|赞成|弃权|反对|[候退]选|录")
 _MOST = 2000  # rows
 
 

@@ -260,11 +260,19 @@ def _heap_twice(grid: Grid, column: int, rows: Rows, batch: Batch, times: Rows) 
     if not (pair := twice[0] if alone else _great_twice(kinds.values(), times)):
         return []
     first, second = pair
+    if not alone and _told_apart(grid, int(rows[first]), int(rows[second])):
+        return []
     both = {"count": int(times[second]), "row": grid.row_number(int(rows[first])), "other": int(times[first])}
     found = say("这一行（{count}张）与第{row}行（{other}张）的符号相同，都已计入；别的画法都只有一行", **both)
     found = found if alone else say("这一行（{count}张）与第{row}行（{other}张）的符号相同，都已计入", **both)
     remedy = say("对照这两摞票：录了两遍的删去一行，复制了没有改的改正符号；确是两摞的，不用改")
     return [warning("T883", grid.place(int(rows[second]), column), found, remedy)]
+
+
+def _told_apart(grid: Grid, first: int, second: int) -> bool:
+    """Whether two rows have the names of different teams or boxes."""
+    cells = zip(grid.row_texts(first), grid.row_texts(second), strict=True)
+    return any(one != other and re.search("[组箱团]", one + other) for one, other in cells)
 
 
 def _great_twice(kinds: Collection[Sequence[int]], times: Rows) -> list[int]:

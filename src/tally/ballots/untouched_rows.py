@@ -18,30 +18,34 @@ from tally.domain.problem import Problem, error, warning
 from tally.sheets.grid import Grid
 
 _UNTICKED = ("0", "false", "□")
-_FEW = 3  # candidates; among so few, electors do oppose all
+_FEW = 3  # candidates, all of whom an elector may well oppose; ballots, all of which may be blank
 
 
 def untouched_rows(grid: Grid, headings: Headings, rows: Rows, legend: Legend) -> list[Problem]:
     """Say which rows have such a sign for every candidate and nothing else (T684, a warning); refuse a sheet that has
-    no others (T338). Any 备注 that was typed shows that somebody looked at the ballot."""
+    no others (T338). A 备注 of its own shows that somebody looked at the ballot."""
     signs = {
         own
         for own, drawn in legend.typed
-        if legend.meanings[own] is not Mark.APPROVE
-        and (not drawn or (own.lower() in _UNTICKED and len(headings.candidates) > _FEW))
+        if own.lower() in _UNTICKED and legend.meanings[own] is not Mark.APPROVE
+        if len(headings.candidates) > (_FEW if drawn else 1)
     }
     if not (signs and headings.candidates and len(rows)):
         return []
     used = grid.used(*(grid.codes[column, rows] for column in headings.candidates))
     preset = grid.among([code for code in used if fold(grid.texts[code]) in signs])
-    seen = (at for kind, at in headings.of_ballot.items() if BALLOT_COLUMNS[kind].on_the_paper or kind == "remark")
+    seen = (at for kind, at in headings.of_ballot.items() if BALLOT_COLUMNS[kind].on_the_paper)
     touched = filled(grid, headings.candidates, rows, preset)
     touched |= filled(grid, (headings.candidates[0], *headings.names.values(), *seen), rows, grid.blank() | preset)
+    if headings.remark is not None:
+        remarks = grid.codes[headings.remark, rows]
+        common = np.bincount(remarks[touched], minlength=len(grid.texts)) > _FEW
+        touched |= (~(common | grid.blank()) | grid.told(lambda text: "核对" in text))[remarks]
     if not (left := rows[~touched].tolist()):
         return []
     first, sign = headings.candidates[0], grid.text(left[0], headings.candidates[0]).strip()
     remedy = say("对照选票：漏录的补录；票上确实一个人也没有选的，备注写“已核对”")
-    if not np.any(touched):
+    if len(left) == len(rows) > _FEW:
         return [error("T338", grid.place(), say("每一格都是 {sign}，这张表可能还没有录入", sign=sign), remedy)]
     if headings.number is None:
         which = say("第{row}行", row=in_short([str(grid.row_number(row)) for row in left]))

@@ -7,6 +7,7 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from tally.ballots.ballot_numbers import in_short
 from tally.ballots.by_hand.cut_off import CutOff
+from tally.ballots.headings import SIGN
 from tally.counting.canvass import ranked_people
 from tally.counting.kernel import count
 from tally.domain.ballot import Batch
@@ -53,15 +54,23 @@ def like_neither(
         yield warning("T883", contest.office, said, say("对照这几张选票；录错的改正，没有错的不用改"))
 
 
-def ticked_off(contest: Contest, differences: Sequence[Found], settled: Mapping[int, str]) -> Iterator[Problem]:
-    """Warn where 核定 has nothing but √, which may say "checked", or nothing but 1 and 2, which may name an entry and
-    would then mean other marks (T613)."""
-    cells = [(one, fold(settled[id(one)])) for one in differences if isinstance(one.first, Typed)]
+def ticked_off(
+    contest: Contest,
+    differences: Sequence[Found],
+    settled: Mapping[int, str],
+    entries: Sequence[Entry],
+    election: Election,
+) -> Iterator[Problem]:
+    """Warn where 核定 has no sign but √, which may say "checked", or none but 1 and 2, which may name an entry and
+    would then mean other marks (T613); of one or two cells only where the entries elect different people."""
+    people = {who.key for who in contest.candidates}
+    of_marks = (one for one in differences if one.column in people or one.column.endswith(SIGN))
+    cells = [(one, text) for one in of_marks if (text := fold(settled[id(one)])) not in ("甲", "乙")]
     signs = {text for _, text in cells}
-    of_marks = {one.column for one, _ in cells} <= {who.key for who in contest.candidates}
     numbered = signs <= {"1", "2"} and any(fold(one.a if text == "1" else one.b) != text for one, text in cells)
-    if signs == {"√"} or (of_marks and numbered):
-        said = say("“核定”一列填的都是 {signs}，已当作票上这一格画的符号", signs=tuple(sorted(signs)))
+    elected = (_elected(election, contest, entry.batches[contest.id]) for entry in entries)
+    if (signs == {"√"} or numbered) and (len(cells) >= _DRAGGED or next(elected) != next(elected)):
+        said = say("“核定”一列填的 {signs}，已当作票上这一格画的符号", signs=tuple(sorted(signs)))
         remedy = say("是“核对过”或“第几份”的意思的，改填 甲 或 乙，再核定一次；是照票填的，不用改")
         yield warning("T613", contest.office, said, remedy)
 

@@ -81,7 +81,7 @@ def settle(election: Election, compared: Comparison, table: Table) -> tuple[tupl
     for pile in (pile for pile in compared.matched if isinstance(pile, Matched)):
         problems += (*numbers_changed(pile, settled, ruled.rulings), *ruled_by_the_first(pile, ruled.rulings))
         problems += ruled_before_settling(pile, settled, ruled.rulings)
-        ticked = [*ticked_off(pile.contest, pile.differences, settled)]
+        ticked = [*ticked_off(pile.contest, pile.differences, settled, compared.entries, election)]
         problems += ticked or like_neither(pile.contest, pile.differences, settled, election.method)
         problems += all_for_one(pile.contest, pile.differences, settled, compared.entries, election)
     own = {table.file for table in compared.entries[0].sheets}

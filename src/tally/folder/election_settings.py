@@ -245,8 +245,7 @@ def _typed(file: SettingsFile, legend: Legend) -> tuple[tuple[str, str], ...]:
                 found = say("录入的“{own}”读作“{sign}”，按选举办法不是赞成", own=own, sign=sign)
                 remedy = say("录入员用它表示赞成的，改为：{line}", line=f'"{own}" = "{legend.approve[0]}"')
                 file.warn("T510", path, found, remedy)
-    stored = {own.lower(): sign for own, sign in typed.items() if own in ("TRUE", "FALSE")}  # as tick boxes are read
-    return tuple(sorted((stored | typed).items()))
+    return tuple(sorted(typed.items()))
 
 
 def _is_sound(legend: Legend, file: SettingsFile) -> bool:

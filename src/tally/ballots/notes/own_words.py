@@ -67,7 +67,7 @@ def called_opposed(grid: Grid, name: str, piles: Sequence[Pile]) -> Iterator[Pro
     """Warn where a sheet without any opposing mark speaks of votes against, and never of votes for (T878): in a vote
     between two, nothing else shows that those crossed out were ticked."""
     noughts = piles and "0" in grid.texts and not grid.told(lambda text: fold(text) in ("○", "×")).any()
-    unsaid = _none_opposed(piles) or (noughts and _AGAINST.search(f"{name} {grid.sheet}"))
+    unsaid = _none_opposed(piles) or (noughts and _AGAINST.search(f"{name} {grid.sheet}".replace("差额", "")))
     words = [name, grid.sheet, *map(grid.texts.__getitem__, grid.texts.words)] if unsaid else []
     against = next((text for text in words if _AGAINST.search(text)), None)
     if against and not any(re.search("(?<!不)(赞成|同意)|(?<![未不没])得票", text) for text in words):

@@ -47,7 +47,7 @@ _MOST = 2000  # texts of a column that are looked at
 _LONGEST = 100  # characters of a line; of a longer one both ends are kept
 _OF_A_FORM = regex("(?i)来源(详情)?|来自IP|提交(答卷)?时间")  # headings
 # Other columns that single somebody out tell of health, kin or a reprimand. 备注 itself is read.
-_OF_REMARKS = regex("|其[他它]|附?注|备注.{1,2}|(调整|变动|提名|参选)?(情况)?(说明)?|.{0,4}意见")
+_OF_REMARKS = regex("|其[他它]|附?注|提示|备注.{1,2}|(调整|变[动更]|更正|最新|提名|参选)?(情况)?(说明)?|.{0,4}意见")
 _OF_THE_PAGE = regex(r"[第共页\W]*|第1页，共99页|\w+\s\w+选票录入表（应选\d+名）")  # as the entry workbook is printed
 _OF_THE_COVER = regex(
     r"(录入|复核|监票)人：|第\W*\w?\W*份录入\W*共\W*\w?\W*份|选票类别|应[选到]|候选人|实到|发出|收回|已录入|[有无]效|核对|相符|一致"

@@ -35,7 +35,10 @@ def later_settings(election: Election, said: Sequence[Problem]) -> Iterator[Prob
             with suppress(OSError):
                 later = path.is_file() and path.stat().st_mtime_ns > own.stat().st_mtime_ns
                 content = path.read_bytes() if later and path.stat().st_size <= MOST_BYTES else b""
-                if _A_CONTEST in content and content.split() != own.read_bytes().split() and path.name not in named:
+                of_this_vote = _A_CONTEST in content and all(
+                    one.office.encode() in content for one in election.contests
+                )
+                if of_this_vote and content.split() != own.read_bytes().split() and path.name not in named:
                     found = say("这份设置比 {file} 新，内容不同，没有读入", file=own.name)
                     yield warning(
                         "T873", path.name, found, say("要照它计的，改在 {file} 里；不用的，移走", file=own.name)

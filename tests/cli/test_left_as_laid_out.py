@@ -5,10 +5,11 @@ from __future__ import annotations
 import os
 from collections.abc import Sequence
 from pathlib import Path
+from random import Random
 
 import pytest
 
-from building import TEN, a_folder, a_whole_folder, a_workbook, ballot_rows
+from building import HEADER, TEN, a_folder, a_whole_folder, a_workbook, ballot_rows, edit_settings
 from cli.test_one_cause_among_piles import HEAD, SIX, ballots
 from cli.test_one_way_on import codes
 from office import needs_office, saved_as
@@ -120,3 +121,31 @@ def test_settings_saved_under_another_name(name: str, later: int, said: int, tmp
     other.write_text(f'{own.read_text("utf-8")}withdrawn = ["甲一"]', "utf-8")
     os.utime(other, (own.stat().st_mtime + later,) * 2)
     assert codes(tally("count", "ballots.xlsx", cwd=tmp_path)) == ["T873"] * said
+
+
+@pytest.mark.parametrize(("legend", "marks", "code"), [("L3", "○○○_", "T510"), ("L1", "___×", "T875")])
+def test_a_sign_is_doubted_by_ballots_and_not_by_rows(legend: str, marks: str, code: str, tmp_path: Path) -> None:
+    edit_settings(a_folder(tmp_path, present=45), ('"L1"', f'"{legend}"'))
+    usual = "__×_" if legend == "L3" else "○○×○"
+    a_workbook(tmp_path / "票.xlsx", {"党委委员": ballot_rows([(*marks, "28"), (*usual, "17")], (*HEADER[:5], "张数"))})
+    run = tally("count", "票.xlsx", cwd=tmp_path)
+    assert (code in codes(run), "有28张票" in run.err) == (True, True)
+
+
+@pytest.mark.parametrize(("typed", "answer", "asked"), [("×", "○", True), ("○", "○", False), ("×", "赞成", False)])
+def test_a_circle_that_settles_and_abstains(typed: str, answer: str, asked: bool, tmp_path: Path) -> None:
+    edit_settings(a_folder(tmp_path), ('"L1"', '"L3"'))
+    for name, sign in (("a", typed), ("b", "_")):
+        a_workbook(tmp_path / f"{name}.xlsx", {"党委委员": ballot_rows([f"__{sign}×", *["___×", "__×_", "___×"] * 3])})
+    tally("reconcile", "a.xlsx", "b.xlsx", "--out", "核对.xlsx", cwd=tmp_path)
+    settled(tmp_path / "核对.xlsx", [answer])
+    run = tally("reconcile", "a.xlsx", "b.xlsx", "--apply", "核对.xlsx", "--out", "定.xlsx", cwd=tmp_path)
+    again = "T613" in tally("count", "定.xlsx", cwd=tmp_path).err
+    assert (run.status, "票号1核定为 ○" in run.err, again) == (0, asked, asked)
+
+
+def test_a_few_circles_in_a_vote_between_two(tmp_path: Path) -> None:
+    edit_settings(a_folder(tmp_path, names=SIX[:2], seats=1, present=51), ('"L1"', '"L3"'))
+    marks = Random(3).sample(["_×"] * 24 + ["×_"] * 23 + ["○_"] * 4, 51)
+    a_workbook(tmp_path / "票.xlsx", {"党委委员": ballot_rows(marks, HEAD[:3])})
+    assert "把赞成录成了○" in tally("count", "票.xlsx", cwd=tmp_path).err

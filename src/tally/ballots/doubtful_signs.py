@@ -27,7 +27,7 @@ def doubtful_signs(
     question marks (T855), which programs write for a sign that they cannot save; and a typist's own sign beside the one
     that it stands for (T874).
 
-    `used` are the texts in the cells of these `rows` and `columns`.
+    `used` are the texts in the cells of these `rows`, one for each ballot, and `columns`.
     """
 
     def holding(codes: list[int]) -> npt.NDArray[np.bool_]:
@@ -155,7 +155,7 @@ def _drawn_by_electors(
         return []
     found = say(
         "前后的票录的是 {drawn}，{cells}等{count}张却是 {own}，按 typed 也计作了 {drawn}",
-        cells=tuple(grid.address(row) for row in single[:_MANY]),
+        cells=tuple(grid.address(row) for row in [*dict.fromkeys(single)][:_MANY]),
         count=len(single),
         own=own,
         drawn=drawn,

@@ -91,6 +91,15 @@ def with_equal_ballots(grid: Grid, headings: Headings, rows: Rows, batch: Batch)
     return batch.repeated(times), said
 
 
+def row_of_each_ballot(grid: Grid, headings: Headings, rows: Rows) -> Rows:
+    """Return each row as often as its 张数 says, for questions that go by how many ballots show something; of more
+    ballots than a hall has, each once."""
+    if (column := headings.of_ballot.get("times")) is None or len(rows) > _MOST_KINDS:
+        return rows
+    times = [_times(grid.text(row, column)) or 1 for row in rows.tolist()]
+    return np.repeat(rows, times) if 0 < sum(times) <= _MOST_KINDS else rows
+
+
 def several_in_one(grid: Grid, headings: Headings, rows: Rows, numbers: Sequence[str]) -> list[Problem]:
     """Refuse rows whose 票号 (`1-6`) or remark (同样的6张) says that they are several ballots, and whose 张数 does not
     (T385). `numbers` are the 票号 of the rows."""

@@ -14,7 +14,7 @@ from tally.ballots.ballot_columns import BALLOT_COLUMNS
 from tally.ballots.ballot_numbers import check_numbers
 from tally.ballots.ballot_rows import ballot_rows, empty_rows, unmarked_rows, without_number
 from tally.ballots.doubtful_signs import doubtful_signs
-from tally.ballots.equal_ballots import several_in_one, with_equal_ballots
+from tally.ballots.equal_ballots import row_of_each_ballot, several_in_one, with_equal_ballots
 from tally.ballots.filled_down import MOST, told_of_filling
 from tally.ballots.foot import ballots_above, unlabelled_sums
 from tally.ballots.headings import (
@@ -225,7 +225,8 @@ def _marks(
         asked = foreign_signs(grid, rows, headings.candidates, marks, method.legend)
         asked = asked or foreign_beside_names(grid, rows, [*headings.signs.values()], method)
         asked += seen_otherwise(grid, rows, headings.candidates, used)
-        return marks, folded, asked + doubtful_signs(grid, rows, headings.candidates, used, method, seats)
+        ballots = row_of_each_ballot(grid, headings, rows)
+        return marks, folded, asked + doubtful_signs(grid, ballots, headings.candidates, used, method, seats)
     cells = np.argwhere(marks.T == _UNREAD)  # by ballot, then by candidate, as people look for them
     empty = any(not grid.texts[code].strip() for code in used)
     places = [(int(rows[ballot]), headings.candidates[at]) for ballot, at in cells.tolist()]

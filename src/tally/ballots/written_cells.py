@@ -251,7 +251,7 @@ def _bad_name(grid: Grid, row: int, column: int, written: str, contest: Contest)
             "T341",
             grid.place(row, column),
             say("另选他人有符号而没有姓名"),
-            say("补上姓名；姓名看不清的填“无法辨认”"),
+            say("补上姓名；姓名看不清的填“无法辨认”；票上没有另选他人的，清空符号那一格"),
         )
     if not contest.writein_boxes:
         return error(

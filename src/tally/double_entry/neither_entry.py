@@ -1,9 +1,10 @@
-"""What a drag down the column 核定 leaves: ballots like neither entry, or all as one typist has them."""
+"""Slips in the column 核定: ballots like neither entry, all as one typist has them, a sign that was meant as a tick."""
 
 from __future__ import annotations
 
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping, Sequence
+from functools import partial
 
 from tally.ballots.ballot_numbers import in_short
 from tally.ballots.by_hand.cut_off import CutOff
@@ -52,6 +53,18 @@ def like_neither(
         shown = in_short([*dict.fromkeys(numbers)])
         said = say("票号{numbers}：核定以后与两份录入都不同，可能是拖下来的", numbers=shown)
         yield warning("T883", contest.office, said, say("对照这几张选票；录错的改正，没有错的不用改"))
+
+
+def circled(
+    contest: Contest, differences: Sequence[Found], settled: Mapping[int, str], method: Method
+) -> Iterator[Problem]:
+    """Warn where 核定 has a ○ that abstains and that neither typist saw (T613): elsewhere it is the sign for yes."""
+    means = partial(read_mark, legend=method.legend, foreign_marks=method.foreign_marks)
+    rings = (one for one in differences if fold(settled[id(one)]) == "○" and means("○") is Mark.ABSTAIN)
+    unseen = (one.first for one in rings if Mark.ABSTAIN not in (means(one.a), means(one.b)))
+    if numbers := [*dict.fromkeys(one.number for one in unseen if isinstance(one, Typed))]:
+        said = say("票号{numbers}核定为 ○，按选举办法是弃权，与两份录入都不同", numbers=in_short(numbers))
+        yield warning("T613", contest.office, said, say("票上是赞成的，改填“赞成”，再核定一次；确是弃权的，不用改"))
 
 
 def ticked_off(

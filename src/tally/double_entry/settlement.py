@@ -31,7 +31,7 @@ from tally.double_entry.carried_rulings import new_numbers
 from tally.double_entry.compare import Comparison
 from tally.double_entry.entry import Typed, columns_of, fingerprint, heading, meaning, positions_among
 from tally.double_entry.look_up import ruled_by_the_first
-from tally.double_entry.neither_entry import all_for_one, elects_as_neither, like_neither, ticked_off
+from tally.double_entry.neither_entry import all_for_one, circled, elects_as_neither, like_neither, ticked_off
 from tally.double_entry.one_numbering import are_one_set, from_one, one_set
 from tally.double_entry.reconcile import Matched
 from tally.double_entry.settlement_sheet import (
@@ -82,6 +82,7 @@ def settle(election: Election, compared: Comparison, table: Table) -> tuple[tupl
         problems += (*numbers_changed(pile, settled, ruled.rulings), *ruled_by_the_first(pile, ruled.rulings))
         problems += ruled_before_settling(pile, settled, ruled.rulings)
         ticked = [*ticked_off(pile.contest, pile.differences, settled, compared.entries, election)]
+        ticked += circled(pile.contest, pile.differences, settled, election.method)
         problems += ticked or like_neither(pile.contest, pile.differences, settled, election.method)
         problems += all_for_one(pile.contest, pile.differences, settled, compared.entries, election)
     own = {table.file for table in compared.entries[0].sheets}

@@ -96,7 +96,8 @@ def _oddly_marked(pile: Choices, method: Method) -> _Found:
             yield Why.UNTYPED, ballot, empty
     for why, at, mark in _one_off(batch, pile.contest.seats):
         yield why, at, pile.passed_over(at) if why is Why.UNDERVOTED else pile.having(at, mark)
-    yield from ((Why.CIRCLED, ballot, [who]) for ballot, who in _circled(batch, method) if pile.counts(ballot, 1))
+    more = int(pile.contest.seats > 1)  # for one seat, the ○ would take the place of the empty cell
+    yield from ((Why.CIRCLED, ballot, [who]) for ballot, who in _circled(batch, method) if pile.counts(ballot, more))
     for ballot in range(batch.ballots) if "有效票" in batch.name else ():
         if pile.room(ballot) < 0 and not batch.void[ballot]:
             yield Why.CALLED_VALID, ballot, pile.chosen(ballot)

@@ -7,8 +7,8 @@ from itertools import chain, groupby, islice
 
 import numpy as np
 
-from tally.counting.heaps import are_stacked
-from tally.counting.patterns import NO_PATTERNS, TOLD_BY, Order
+from tally.counting.heaps import are_stacked, beside_heaps
+from tally.counting.patterns import NO_PATTERNS, TOLD_BY, Order, order_of
 from tally.counting.pieces import PileCount
 from tally.counting.twice.likely_places import in_a_likely_place
 from tally.counting.twice.pasted_twice import MOST, Pasted, pasted_twice, pasted_with_edits, perhaps_pasted
@@ -171,7 +171,9 @@ def _among_stacks(again: Pasted, piles: Sequence[PileCount]) -> bool:
     homes = np.searchsorted(
         np.cumsum([len(pile.patterns.order) for pile in piles]), (again.first, again.second), "right"
     )
-    return all((marks := piles[at].patterns.marks) is not None and are_stacked(marks) for at in homes)
+    # Beside the heaps that were laid aside, or that 张数 stands for, a pile may be as it came.
+    kept = (None if piles[at].patterns.heaped else piles[at].patterns.marks for at in homes)
+    return all(marks is not None and are_stacked(marks[:, beside_heaps(order_of(marks))]) for marks in kept)
 
 
 def _views(election: Election, parts: Parts) -> list[dict[str, Order]]:

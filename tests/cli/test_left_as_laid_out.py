@@ -149,3 +149,25 @@ def test_a_few_circles_in_a_vote_between_two(tmp_path: Path) -> None:
     marks = Random(3).sample(["_×"] * 24 + ["×_"] * 23 + ["○_"] * 4, 51)
     a_workbook(tmp_path / "票.xlsx", {"党委委员": ballot_rows(marks, HEAD[:3])})
     assert "把赞成录成了○" in tally("count", "票.xlsx", cwd=tmp_path).err
+
+
+@pytest.mark.parametrize("nothing", "_0")
+@pytest.mark.parametrize(("at", "code"), [(4, "T684"), (9, "T338")])
+def test_noughts_that_approve_are_as_untyped_as_empty_cells(nothing: str, at: int, code: str, tmp_path: Path) -> None:
+    marks = ["___×", "__×_", "___×"] * 3
+    typed = [one.replace("_", nothing) for one in (*marks[:at], "____", *marks[at:])]
+    edit_settings(a_whole_folder(tmp_path, typed, extra='[input]\ntyped = { "0" = "" }'), ('"L1"', '"L3"'))
+    assert codes(tally("count", "ballots.xlsx", cwd=tmp_path)) == [code]
+
+
+@pytest.mark.parametrize(("sign", "asked"), [("0", True), ("赞成", False)])
+def test_a_nought_that_approves_a_name_written_in(sign: str, asked: bool, tmp_path: Path) -> None:
+    typed = [(*"00××", "钱夏至", sign), *["000×", "00×0", "000×"] * 3]
+    edit_settings(a_whole_folder(tmp_path, typed, extra='[input]\ntyped = { "0" = "" }'), ('"L1"', '"L3"'))
+    assert codes(tally("count", "ballots.xlsx", cwd=tmp_path)) == ["T874"] * asked
+
+
+def test_one_heap_in_a_sign_that_is_not_prescribed(tmp_path: Path) -> None:
+    rows = ballot_rows([(*"√√√×", "4"), (*"○○×○", "6")], (*HEADER[:5], "张数"))
+    a_workbook(a_folder(tmp_path) / "票.xlsx", {"党委委员": rows})
+    assert "T681" in codes(tally("count", "票.xlsx", cwd=tmp_path))

@@ -149,8 +149,8 @@ def _drawn_by_electors(
     """Ask of single ballots with a sign of `typed` among those of a typist who does not use it: the line was written
     for somebody else, and here the sign is on the paper. A longer stretch is that other typist's."""
     odd, usual = typed.any(axis=0), prescribed.any(axis=0)
-    stretch = usual.cumsum()
-    single = rows[odd & (np.bincount(stretch[odd], minlength=len(rows) + 1)[stretch] < _MANY)].tolist()
+    stretch, firsts = usual.cumsum(), np.diff(rows, prepend=-1) != 0  # one heap shows no other typist
+    single = rows[odd & (np.bincount(stretch[odd & firsts], minlength=len(rows) + 1)[stretch] < _MANY)].tolist()
     if not 0 < len(single) < np.count_nonzero(usual):
         return []
     found = say(

@@ -281,7 +281,7 @@ def _heap_twice(grid: Grid, column: int, rows: Rows, batch: Batch, times: Rows) 
 def _told_apart(grid: Grid, first: int, second: int) -> bool:
     """Whether two rows have the names of different teams or boxes."""
     cells = zip(grid.row_texts(first), grid.row_texts(second), strict=True)
-    return any(one != other and re.search("[组箱团]", one + other) for one, other in cells)
+    return any("" != one != other != "" and re.search("[组箱团]", one + other) for one, other in cells)
 
 
 def _great_twice(kinds: Collection[Sequence[int]], times: Rows) -> list[int]:

@@ -33,7 +33,7 @@ from tally.ballots.sums_beside import sums_that_differ
 from tally.ballots.suspicion import struck_beside, suspicious
 from tally.ballots.team_column import teams_of
 from tally.ballots.unsigned_names import unprovided
-from tally.ballots.untouched_rows import untouched_rows
+from tally.ballots.untouched_rows import approving_unticked, unticked_write_ins, untouched_rows
 from tally.ballots.untyped_column import told_of_untyped
 from tally.ballots.written_cells import (
     Rows,
@@ -114,7 +114,9 @@ def read_matrix(
     problems += empty_rows(grid, headings, blank, rows)
     rows = rows[filled(grid, headings.read, rows, blank)]
     problems += without_number(grid, headings, blank, rows)
-    found, tail = unmarked_rows(grid, headings, blank, rows, method, contest.seats)
+    unticked = approving_unticked(grid, method.legend)
+    problems += unticked_write_ins(grid, headings, rows, unticked)
+    found, tail = unmarked_rows(grid, headings, blank | unticked, rows, method, contest.seats)
     problems += found if stretch or finished else found + tail
     problems += [] if stretch else untouched_rows(grid, headings, rows, method.legend)
     problems += unlabelled_sums(grid, rows, headings.number, headings.candidates)
@@ -222,10 +224,10 @@ def _marks(
         np.take(meaning, codes, out=marks if few else marks[index])
     folded = sum(int(np.count_nonzero(look_alike[codes])) for codes in columns) if look_alike.any() else 0
     if not any(meaning[code] == _UNREAD for code in used):
-        asked = foreign_signs(grid, rows, headings.candidates, marks, method.legend)
+        ballots = row_of_each_ballot(grid, headings, rows)
+        asked = foreign_signs(grid, rows, headings.candidates, marks, method.legend, ballots)
         asked = asked or foreign_beside_names(grid, rows, [*headings.signs.values()], method)
         asked += seen_otherwise(grid, rows, headings.candidates, used)
-        ballots = row_of_each_ballot(grid, headings, rows)
         return marks, folded, asked + doubtful_signs(grid, ballots, headings.candidates, used, method, seats)
     cells = np.argwhere(marks.T == _UNREAD)  # by ballot, then by candidate, as people look for them
     empty = any(not grid.texts[code].strip() for code in used)

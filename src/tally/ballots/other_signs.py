@@ -244,16 +244,21 @@ def _signs(signs: tuple[str, ...]) -> Message:
 
 
 def foreign_signs(
-    grid: Grid, rows: npt.NDArray[np.int64], columns: Sequence[int], marks: npt.NDArray[np.uint8], legend: Legend
+    grid: Grid,
+    rows: npt.NDArray[np.int64],
+    columns: Sequence[int],
+    marks: npt.NDArray[np.uint8],
+    legend: Legend,
+    ballots: npt.NDArray[np.int64] | None = None,
 ) -> list[Problem]:
     """Ask whose signs they are that are known but not prescribed, where they stand on many ballots (T681, a warning).
 
     One elector in many draws another sign than the one prescribed; a typist who does so does it on every ballot.
-    T809 (said) lists all the cells.
+    T809 (said) lists all the cells. `ballots` has the row of each, where some rows stand for several.
     """
     foreign = marks == Mark.FOREIGN
-    ballots = int(np.count_nonzero(foreign.any(axis=0)))
-    if ballots < 2 or 10 * ballots < len(rows):
+    some = foreign.any(axis=0)
+    if not (often(some) or (ballots is not None and often(np.isin(ballots, rows[some])))):
         return []
     cells = [(int(rows[ballot]), columns[at]) for ballot, at in np.argwhere(foreign.T).tolist()]
     codes = {int(grid.codes[column, row]) for row, column in cells}

@@ -6,19 +6,39 @@ ballot that was skipped leaves no empty row.
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+
 import numpy as np
 
 from tally.ballots.ballot_columns import BALLOT_COLUMNS
 from tally.ballots.ballot_numbers import in_short
 from tally.ballots.headings import Headings
-from tally.ballots.written_cells import Rows, filled
-from tally.domain.legend import Legend, Mark, fold
+from tally.ballots.written_cells import Flags, Rows, filled
+from tally.domain.legend import DITTO, Legend, Mark, fold
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, warning
 from tally.sheets.grid import Grid
 
-_UNTICKED = ("0", "false", "□")
+_UNTICKED = ("0", "false", "□", "否", "未选")
 _FEW = 3  # candidates, all of whom an elector may well oppose; ballots, all of which may be blank
+
+
+def approving_unticked(grid: Grid, legend: Legend) -> Flags:
+    """Flag the texts that are such a sign and approve, as the empty cell does under L3: they are as empty as it is."""
+    signs = {own for own, drawn in legend.typed if not drawn and own.lower() in _UNTICKED}
+    texts = grid.texts if signs and legend.empty is Mark.APPROVE else ()
+    return grid.among([code for code, text in enumerate(texts) if fold(text) in signs])
+
+
+def unticked_write_ins(grid: Grid, headings: Headings, rows: Rows, unticked: Flags) -> Iterator[Problem]:
+    """Warn of names written in that have one of the `approving_unticked` for their sign (T874): beside a name, no sign
+    need not be an approval."""
+    for box, column in headings.signs.items() if unticked.any() else ():
+        named = filled(grid, (headings.names.get(box, column),), rows, grid.blank() | unticked)
+        for row in rows[named & unticked[grid.codes[column, rows]]][:1].tolist():
+            found = say("这一列里另选他人的符号是 {sign} 的，都已读作赞成", sign=grid.text(row, column).strip())
+            remedy = say("对照选票：姓名旁没有画符号的，清空那一格；画了赞成的，改写“赞成”")
+            yield warning("T874", grid.place(row, column), found, remedy)
 
 
 def untouched_rows(grid: Grid, headings: Headings, rows: Rows, legend: Legend) -> list[Problem]:
@@ -40,7 +60,8 @@ def untouched_rows(grid: Grid, headings: Headings, rows: Rows, legend: Legend) -
     if headings.remark is not None:
         remarks = grid.codes[headings.remark, rows]
         common = np.bincount(remarks[touched], minlength=len(grid.texts)) > _FEW
-        touched |= (~(common | grid.blank()) | grid.told(lambda text: "核对" in text))[remarks]
+        idle = common | grid.blank() | grid.told(lambda text: fold(text) in DITTO or text.startswith(("未", "待")))
+        touched |= (~idle | grid.told(lambda text: "已核对" in text))[remarks]
     if not (left := rows[~touched].tolist()):
         return []
     first, sign = headings.candidates[0], grid.text(left[0], headings.candidates[0]).strip()

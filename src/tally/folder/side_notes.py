@@ -20,7 +20,7 @@ _NAME = range(4, 1, -1)  # characters, the longest first
 # Words that name somebody and speak of another: his son, whom he sponsors, whose place he takes.
 _OF_ANOTHER = regex(
     "[之的](儿?子|女|[父母妻夫兄弟姐妹侄]|丈夫|爱人|配偶)|[接顶代]替|[接继]任|替[换补]|(?<![不再])[递增]补|新增|[改换][由为成]"
-    "|介绍|联系|培养|帮教|[经承]办|谈话"
+    "|介绍|联系|培养|帮教|[经承]办"
 )
 
 
@@ -58,7 +58,7 @@ def side_notes(table: Table, rows: Sequence[Row], denies: Callable[[str], object
 def _clauses(note: str, people: Mapping[str, Row]) -> Iterator[tuple[str, list[Row]]]:
     """Yield each clause with whom it is about: those whom it names, else those with whom an earlier one began."""
     subject: list[Row] = []
-    for clause in re.split("[，,；;。]", re.sub("^(备?注|说明)[：:]", "", note)):
+    for clause in re.split("[，,；;。]|(?=由(?!于))", re.sub("^(备?注|说明)[：:]", "", note)):
         starts = (at for at in range(len(clause)) if not clause[:at].endswith((*"与向经给由",)))
         longest = ([clause[at : at + length] for length in _NAME] for at in starts)
         names = [name for some in longest for name in islice(filter(people.get, some), 1)]

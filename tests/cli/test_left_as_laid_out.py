@@ -91,14 +91,24 @@ def test_sizes_left_from_the_other_committee(shared: bool, tmp_path: Path) -> No
     assert (run.status, "没有改张数" in run.err) == (0, not shared)
 
 
-@pytest.mark.parametrize(("signs", "answer", "asked"), [("√×", "√", True), ("12", "2", True), ("12", "乙", False)])
-def test_a_settlement_that_may_mean_checked(signs: str, answer: str, asked: bool, tmp_path: Path) -> None:
+@pytest.mark.parametrize(
+    ("signs", "answers", "asked"),
+    [
+        ("√×", "√√√", True),
+        ("12", "222", True),
+        ("12", "乙乙乙", False),
+        ("√×", "√√乙", False),
+        ("√×", "√乙乙乙乙", True),
+    ],
+)
+def test_a_settlement_that_may_mean_checked(signs: str, answers: str, asked: bool, tmp_path: Path) -> None:
+    """Three differences turn no seat here, five do."""
     a_folder(tmp_path, extra='[input]\ntyped = { "√" = "○", "1" = "○", "2" = "×" }')
     for name, first in (("a", "○○××"), ("b", "○○○×")):
-        marks = [one.translate(str.maketrans("○×", signs)) for one in (*[first] * 3, *TEN[3:])]
+        marks = [one.translate(str.maketrans("○×", signs)) for one in [*[first] * len(answers), *["○○○×"] * 10][:10]]
         a_workbook(tmp_path / f"{name}.xlsx", {"党委委员": ballot_rows(marks)})
     tally("reconcile", "a.xlsx", "b.xlsx", "--out", "核对.xlsx", cwd=tmp_path)
-    settled(tmp_path / "核对.xlsx", [answer] * 3)
+    settled(tmp_path / "核对.xlsx", [*answers])
     run = tally("reconcile", "a.xlsx", "b.xlsx", "--apply", "核对.xlsx", "--out", "定.xlsx", cwd=tmp_path)
     assert (run.status, "T613" in codes(run)) == (0, asked)
 

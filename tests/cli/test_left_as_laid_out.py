@@ -12,6 +12,7 @@ import pytest
 from building import HEADER, TEN, a_folder, a_whole_folder, a_workbook, ballot_rows, edit_settings
 from cli.test_one_cause_among_piles import HEAD, SIX, ballots
 from cli.test_one_way_on import codes
+from cli.test_tick_boxes import recounted
 from office import needs_office, saved_as
 from running import Run, tally
 from typists import settled
@@ -170,11 +171,13 @@ def test_noughts_that_approve_are_as_untyped_as_empty_cells(nothing: str, at: in
     assert codes(tally("count", "ballots.xlsx", cwd=tmp_path)) == [code]
 
 
-@pytest.mark.parametrize(("sign", "asked"), [("0", True), ("赞成", False)])
-def test_a_nought_that_approves_a_name_written_in(sign: str, asked: bool, tmp_path: Path) -> None:
+@pytest.mark.parametrize(("sign", "votes"), [("0", []), ("_", []), ("赞成", [1])])
+def test_a_nought_beside_a_name_written_in_is_no_sign(sign: str, votes: list[int], tmp_path: Path) -> None:
     typed = [(*"00××", "钱夏至", sign), *["000×", "00×0", "000×"] * 3]
     edit_settings(a_whole_folder(tmp_path, typed, extra='[input]\ntyped = { "0" = "" }'), ('"L1"', '"L3"'))
-    assert codes(tally("count", "ballots.xlsx", cwd=tmp_path)) == ["T874"] * asked
+    counted = tally("count", "ballots.xlsx", "--json", cwd=tmp_path).json["contests"][0]
+    assert [one["approve"] for one in counted["write_ins"]] == votes
+    assert recounted(tmp_path)
 
 
 def test_one_heap_in_a_sign_that_is_not_prescribed(tmp_path: Path) -> None:

@@ -38,7 +38,7 @@ def doubtful_signs(
         return holding([code for code in used if fold(grid.texts[code]) in signs])
 
     problems, legend = [], method.legend
-    for own, drawn in legend.typed:
+    for own, drawn in legend.own_signs.items():
         both = [cells((sign,)) for sign in (own, drawn) if sign or legend.empty is Mark.APPROVE]
         mixed = both[0].any(axis=0) & both[1].any(axis=0) if len(both) > 1 and all(map(len, both)) else False
         approves = bool(drawn) and drawn in legend.approve  # then one such ballot tells: nobody approves in two ways

@@ -33,7 +33,7 @@ from tally.ballots.sums_beside import sums_that_differ
 from tally.ballots.suspicion import struck_beside, suspicious
 from tally.ballots.team_column import teams_of
 from tally.ballots.unsigned_names import unprovided
-from tally.ballots.untouched_rows import approving_unticked, unticked_write_ins, untouched_rows
+from tally.ballots.untouched_rows import approving_unticked, untouched_rows, without_idle_signs
 from tally.ballots.untyped_column import told_of_untyped
 from tally.ballots.written_cells import (
     Rows,
@@ -99,7 +99,7 @@ def read_matrix(
     headings, problems = read_headings(grid, contest)
     if headings is None:
         return Sheet(None, tuple(problems))
-    people = headings.candidates
+    grid, people = without_idle_signs(grid, headings, method.legend), headings.candidates
     blank = grid.blank()
     rows, remarks = ballot_rows(grid, headings, blank, stretch=stretch)
     problems += remarks
@@ -114,9 +114,8 @@ def read_matrix(
     problems += empty_rows(grid, headings, blank, rows)
     rows = rows[filled(grid, headings.read, rows, blank)]
     problems += without_number(grid, headings, blank, rows)
-    unticked = approving_unticked(grid, method.legend)
-    problems += unticked_write_ins(grid, headings, rows, unticked)
-    found, tail = unmarked_rows(grid, headings, blank | unticked, rows, method, contest.seats)
+    unmarked = blank | approving_unticked(grid, method.legend)
+    found, tail = unmarked_rows(grid, headings, unmarked, rows, method, contest.seats)
     problems += found if stretch or finished else found + tail
     problems += [] if stretch else untouched_rows(grid, headings, rows, method.legend)
     problems += unlabelled_sums(grid, rows, headings.number, headings.candidates)

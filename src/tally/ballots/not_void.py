@@ -1,4 +1,4 @@
-"""否 under 整票无效: the heading read as a question. It says what an empty cell says, in every layout.
+"""否 or an empty tick box under 整票无效: the heading read as a question, answered as an empty cell answers it.
 
 Beside a few ballots alone it sets them apart, and may mean "not valid": there it stays, and is refused.
 """
@@ -11,18 +11,22 @@ import numpy as np
 
 from tally.ballots.ballot_columns import VOID_WORDS, ballot_column
 from tally.ballots.headings import folded
+from tally.domain.election import Method
+from tally.domain.legend import EMPTY_BOXES, read_mark
 from tally.sheets.grid import Grid
 
-NO = "否"
+_NO, _BOXES = "否", (*sorted(EMPTY_BOXES), "☐")
+_YES = ("是", "true", "True", "TRUE", "☑", "☒", "■")  # refused afterwards, for it gives no reason
 
 
-def without_noes(grid: Grid) -> Grid:
+def without_noes(grid: Grid, method: Method) -> Grid:
     """Return the sheet with those cells emptied, so that a row with nothing else is still one that nobody typed."""
-    heads = grid.told(lambda text: ballot_column(folded(text)) == "void")
-    if not heads.any():
+    words = (*_BOXES, _NO) if read_mark(_NO, method.legend, method.foreign_marks) is None else _BOXES
+    noes = [grid.texts.index(word) for word in words if word in grid.texts]
+    if not noes or not (heads := grid.told(lambda text: ballot_column(folded(text)) == "void")).any():
         return grid
-    own = heads | grid.told(lambda text: text.strip() in ("", "是", NO, *VOID_WORDS))
-    no, codes = grid.texts.index(NO), grid.codes.copy()
+    no, codes = grid.among(noes), grid.codes.copy()
+    own = heads | no | grid.told(lambda text: text.strip() in ("", *_YES, *VOID_WORDS))
     # A heading stands above its cells or, in a turned sheet, before them; another table may follow.
     for lines in (codes, codes.T):
         headed, typed = heads[lines], np.asarray(lines.any(axis=0))
@@ -30,6 +34,6 @@ def without_noes(grid: Grid) -> Grid:
             start = headed[at].argmax()
             line = lines[at, start:]
             within = np.logical_and.accumulate(own[line]) & typed[start:]
-            if np.count_nonzero(within & (line == no)) > np.count_nonzero(within & (line == 0)):
-                line[within & (line == no)] = 0
+            if np.count_nonzero(within & no[line]) > np.count_nonzero(within & (line == 0)):
+                line[within & no[line]] = 0
     return replace(grid, codes=codes)

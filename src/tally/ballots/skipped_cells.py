@@ -58,7 +58,7 @@ def _are_unusual(grid: Grid, codes: npt.NDArray[Any], empty: Flags, batch: Batch
     if not 0 < _FEW * holes <= empty.size:
         return False
     signs = {code: fold(grid.texts[code]) for code in grid.used(codes)}
-    own = [code for code, sign in signs.items() if sign in WORDS or (sign and sign in dict(legend.typed))]
+    own = [code for code, sign in signs.items() if sign in WORDS or (sign and sign in legend.own_signs)]
     if not own or 2 * np.count_nonzero(np.isin(codes, own) & (batch.marks == Mark.ABSTAIN)) >= holes:
         return bool(own)
     without = np.count_nonzero(batch.marks != Mark.APPROVE, axis=1).tolist()

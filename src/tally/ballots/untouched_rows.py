@@ -6,7 +6,7 @@ ballot that was skipped leaves no empty row.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from dataclasses import replace
 
 import numpy as np
 
@@ -14,31 +14,32 @@ from tally.ballots.ballot_columns import BALLOT_COLUMNS
 from tally.ballots.ballot_numbers import in_short
 from tally.ballots.headings import Headings
 from tally.ballots.written_cells import Flags, Rows, filled
-from tally.domain.legend import DITTO, Legend, Mark, fold
+from tally.domain.legend import DITTO, EMPTY_BOXES, UNTICKED, Legend, Mark, fold
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, warning
 from tally.sheets.grid import Grid
 
-_UNTICKED = ("0", "false", "□", "否", "未选")
 _FEW = 3  # candidates, all of whom an elector may well oppose; ballots, all of which may be blank
 
 
 def approving_unticked(grid: Grid, legend: Legend) -> Flags:
     """Flag the texts that are such a sign and approve, as the empty cell does under L3: they are as empty as it is."""
-    signs = {own for own, drawn in legend.typed if not drawn and own.lower() in _UNTICKED}
+    signs = {own for own, drawn in legend.own_signs.items() if not drawn and own in UNTICKED}
     texts = grid.texts if signs and legend.empty is Mark.APPROVE else ()
     return grid.among([code for code, text in enumerate(texts) if fold(text) in signs])
 
 
-def unticked_write_ins(grid: Grid, headings: Headings, rows: Rows, unticked: Flags) -> Iterator[Problem]:
-    """Warn of names written in that have one of the `approving_unticked` for their sign (T874): beside a name, no sign
-    need not be an approval."""
-    for box, column in headings.signs.items() if unticked.any() else ():
-        named = filled(grid, (headings.names.get(box, column),), rows, grid.blank() | unticked)
-        for row in rows[named & unticked[grid.codes[column, rows]]][:1].tolist():
-            found = say("这一列里另选他人的符号是 {sign} 的，都已读作赞成", sign=grid.text(row, column).strip())
-            remedy = say("对照选票：姓名旁没有画符号的，清空那一格；画了赞成的，改写“赞成”")
-            yield warning("T874", grid.place(row, column), found, remedy)
+def without_idle_signs(grid: Grid, headings: Headings, legend: Legend) -> Grid:
+    """Return the sheet without what stands for no sign where no name is written in: an empty box, the typists' own."""
+    signs = {headings.names[box]: at for box, at in headings.signs.items() if box in headings.names}
+    used = grid.used(*(grid.codes[at] for at in signs.values())) if signs else ()
+    idle = [at for at in used if at and (fold(grid.texts[at]) in EMPTY_BOXES or legend.is_undrawn(grid.texts[at]))]
+    if not idle:
+        return grid
+    codes = grid.codes.copy()
+    for name, sign in signs.items():
+        codes[sign, grid.among(idle)[codes[sign]] & grid.blank()[codes[name]]] = 0
+    return replace(grid, codes=codes)
 
 
 def untouched_rows(grid: Grid, headings: Headings, rows: Rows, legend: Legend) -> list[Problem]:
@@ -46,8 +47,8 @@ def untouched_rows(grid: Grid, headings: Headings, rows: Rows, legend: Legend) -
     no others (T338). A 备注 of its own shows that somebody looked at the ballot."""
     signs = {
         own
-        for own, drawn in legend.typed
-        if own.lower() in _UNTICKED and legend.meanings[own] is not Mark.APPROVE
+        for own, drawn in legend.own_signs.items()
+        if own in UNTICKED and legend.meanings[own] is not Mark.APPROVE
         if len(headings.candidates) > (_FEW if drawn else 1)
     }
     if not (signs and headings.candidates and len(rows)):

@@ -17,7 +17,7 @@ from tally.ballots.layouts.table import matrix
 from tally.ballots.layouts.tally_sheet import tally_sheet
 from tally.ballots.layouts.three_columns import three_columns
 from tally.ballots.layouts.whole_tables import whole_tables
-from tally.ballots.matrix import is_mark
+from tally.ballots.not_void import without_noes
 from tally.ballots.office_prefixes import without_needless_offices
 from tally.ballots.tall_ballots import names_gathered, one_row_each
 from tally.ballots.write_in_boxes import with_boxes
@@ -65,11 +65,7 @@ def parts_of(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[
         return []
     if setting.profile:
         return profiled(grid, contests, setting)
-    if "否" in grid.texts and not is_mark("否", setting.method):
-        from tally.ballots.not_void import without_noes
-
-        grid = without_noes(grid)
-    grid = one_row_each(grid)
+    grid = one_row_each(without_noes(grid, setting.method))
     parts = _as_one_table(grid, contests, setting)
     sound = {part.contest.id for part in parts if not errors_among(part.problems)}
     if len(sound) < max(len(parts), 2) and setting.layout in ("", "side-by-side"):

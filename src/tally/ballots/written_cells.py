@@ -171,11 +171,7 @@ def read_write_ins(
             row = int(rows[ballot])
             sign = "" if sign_column is None else grid.text(row, sign_column).strip()
             written = grid.text(row, name_column).strip().removesuffix("同志")
-            # Where an empty place approves, the typists' sign for it is their only way to approve a name.
-            if method.legend.is_undrawn(sign) and not (written and method.legend.empty is Mark.APPROVE):
-                if not written:
-                    continue
-                sign = ""
+            sign = "" if method.legend.leaves_unsigned(sign) else sign
             mark = read_mark(sign, method.legend, method.foreign_marks) if sign else None
             if len(problems) > LISTED_AT_MOST:
                 break

@@ -57,6 +57,10 @@ WORDS: Mapping[str, Mark] = {
     "反对": Mark.OPPOSE,
     "弃权": Mark.ABSTAIN,
 }
+# A tick box shows TRUE, and is stored as true, True or TRUE by whichever program saved it.
+_TRUTH_VALUES = {one: ways for ways in (("true", "True", "TRUE"), ("false", "False", "FALSE")) for one in ways}
+EMPTY_BOXES = frozenset({*_TRUTH_VALUES["false"], "□"})
+UNTICKED = EMPTY_BOXES | {"0", "否", "未选"}
 LONGEST_MARK = 64  # characters; nobody draws more signs in one space
 DITTO = frozenset(
     {"同上", "上同", "同前", "〃", "″", '"', "同上行", "同上票", "与上同", "同", "仝", "仝上", "如上", "见上", "同左"}
@@ -95,6 +99,12 @@ class Legend:
     typed: tuple[tuple[str, str], ...] = ()
 
     @property
+    def own_signs(self) -> dict[str, str]:
+        """Return `typed` with TRUE and FALSE in all their spellings; one that is told by itself keeps its meaning."""
+        spelt = {way: sign for own, sign in self.typed for way in _TRUTH_VALUES.get(own, ())}
+        return spelt | dict(self.typed)
+
+    @property
     def meanings(self) -> dict[str, Mark]:
         """Return sign → meaning, "" and the typists' own signs included."""
         drawn = {
@@ -102,7 +112,7 @@ class Legend:
             **dict.fromkeys(self.oppose, Mark.OPPOSE),
             **dict.fromkeys(self.abstain, Mark.ABSTAIN),
         }
-        return drawn | {own: drawn[sign] for own, sign in self.typed}
+        return drawn | {own: drawn[sign] for own, sign in self.own_signs.items()}
 
     @property
     def empty(self) -> Mark:
@@ -111,7 +121,14 @@ class Legend:
 
     def is_undrawn(self, text: str) -> bool:
         """Whether a text is the typists' own sign for a place where nothing was drawn."""
-        return (fold(text), "") in self.typed
+        return bool(self.typed) and self.own_signs.get(fold(text)) == ""
+
+    def leaves_unsigned(self, text: str) -> bool:
+        """Whether a text beside a name written in says that no sign was drawn there.
+
+        Where an empty place approves, the typists' sign for it approves a name; but not one that says "no" by itself.
+        """
+        return self.is_undrawn(text) and (self.empty is not Mark.APPROVE or fold(text) in UNTICKED)
 
     def as_json(self) -> dict[str, list[str]]:
         """Return the adopted signs as the election file and the record write them; `typed` stands beside them."""

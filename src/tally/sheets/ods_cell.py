@@ -13,6 +13,7 @@ from tally.sheets.table import Flaw, cell_text, date_text
 
 MOST_TEXT = 1 << 20
 FIGURES = ("float", "percentage", "currency")
+_BOXES = (("float", "1", "TRUE"), ("float", "0", "FALSE"))
 _ERROR = regex(r"#(?:[A-Z][A-Z0-9/]*[!?]?|DIV/0!)|(?:Err|错误|錯誤)\s*[:：]\s*[0-9]+")
 
 
@@ -52,7 +53,7 @@ def look_of_cell(cell: Cell, shown: str, styles: Styles, usual: str) -> Look:
     look = styles.look(cell.attributes.get("table:style-name", usual))
     if any(style and styles.part(style) != PLAIN for _, style in cell.pieces):
         return of_parts(look, [(text, styles.part(style) if style else None) for text, style in cell.pieces])
-    if look != PLAIN or not cell.paragraphs:
+    if look != PLAIN or not cell.paragraphs or _is_a_box(cell.attributes, shown):
         return look
     held = cell.attributes.get("office:string-value", shown)
     if cell.attributes.get("office:value-type") in FIGURES:
@@ -71,6 +72,8 @@ def look_of_cell(cell: Cell, shown: str, styles: Styles, usual: str) -> Look:
 def text_of(cell: Mapping[str, str], shown: str) -> str:
     """Return the cell's text as the same cell of an .xlsx reads."""
     match cell.get("office:value-type", ""):
+        case "float" if _is_a_box(cell, shown):
+            return shown.lower()
         case "float" | "percentage" | "currency":
             return _figure(cell["office:value"]) if "office:value" in cell else shown
         case "boolean":
@@ -81,6 +84,11 @@ def text_of(cell: Mapping[str, str], shown: str) -> str:
             return cell.get("office:time-value", shown)
         case _:
             return cell.get("office:string-value", shown)
+
+
+def _is_a_box(cell: Mapping[str, str], shown: str) -> bool:
+    """Whether a figure shows a truth value: so LibreOffice saves a tick box that came from an .xlsx."""
+    return (cell.get("office:value-type"), cell.get("office:value"), shown) in _BOXES
 
 
 def _figure(text: str) -> str:

@@ -38,9 +38,8 @@ from tally.ballots.layouts.layout import (
     kind_of,
 )
 from tally.ballots.layouts.names import Lists, headings_of_names, spread
-from tally.ballots.matrix import is_mark
 from tally.ballots.next_table import other_headings
-from tally.ballots.not_void import NO, without_noes
+from tally.ballots.not_void import without_noes
 from tally.ballots.unfollowed.unread_columns import for_other_ends, unread_questions, unused_columns
 from tally.domain.election import Contest
 from tally.domain.legend import Legend, read_mark
@@ -61,7 +60,7 @@ def form(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Part
     if row is None or headings_of_names(grid)[0] is not None:
         return []
     grid = plainly_headed(grid, row)
-    grid = without_noes(grid) if NO in grid.texts and not is_mark(NO, setting.method) else grid
+    grid = without_noes(grid, setting.method)
     noted = noted_columns([*map(folded, grid.row_texts(row))])
     questions = [*questions_in(grid, row, contests, noted)]
     grid, astray = with_write_ins(grid, row, questions)

@@ -24,8 +24,8 @@ from types import SimpleNamespace as Ballot  # 一张票：票号、文件、各
 from typing import Any
 from xml.etree import ElementTree
 
-SIGNS = ("○〇◯⭕Oo", "×✕✖✗✘╳Xx", "√✓✔", "△▵", "□☐", "●⚫")
-SAME = {look: group[0] for group in SIGNS for look in group}  # 形状相近的符号算同一个，每组第一个是代表
+SAME = {x: own[0] for own in ("○〇◯⭕Oo", "×✕✖✗✘╳Xx", "√✓✔", "△▵", "□☐", "●⚫") for x in own}  # 形状相近的算同一个
+TRUTH, NO = {"true": "true", "false": "false"}, ("", "否", "false", "□")  # 复选框不分大小写；整票无效一列，同空着一样的
 SEEN, BOTH, FOREIGN, PART = "看不清", "两个符号", "别的符号", "部分无效"  # 前三种存疑；裁定以前都不算选了谁
 WORDS = {"赞成": "赞成", "不赞成": "不赞成", "反对": "不赞成", "弃权": "弃权", "模糊": SEEN, "无法辨认": SEEN}
 WORDS |= {one: one for one in (SEEN, BOTH, FOREIGN, PART)} | {"?": SEEN}
@@ -54,7 +54,7 @@ def show(*words: str) -> None:
 def plain(text: str) -> str:
     """去掉空格，全角变半角，相近的符号变成同一个。"""
     bare = "".join(unicodedata.normalize("NFKC", re.sub("[\ufe0e\ufe0f]", "", text)).split())
-    return "".join(SAME.get(one, one) for one in bare) if len(bare) <= 4 else bare
+    return TRUTH.get(bare.lower(), "".join(SAME.get(one, one) for one in bare) if len(bare) <= 4 else bare)
 
 
 def person(text: str) -> str:
@@ -69,7 +69,7 @@ def person(text: str) -> str:
 def read_mark(text: str, method: Part) -> str:
     """一个符号是什么意思。顺序：录入员写的字，规定的符号，看不清，两个不同的符号，规定以外的符号。"""
     legend = {sign: word for word, key in ENGLISH.items() if word != PART for sign in method["legend"][key]}
-    legend |= {own: legend[sign] for own, sign in method.get("typed", {}).items()}  # 录入员自己的符号
+    legend |= {plain(own): legend[sign] for own, sign in method.get("typed", {}).items()}  # 录入员自己的符号
     single = sign[0] if len(set(sign := plain(text))) == 1 else sign  # 同一个符号画两次，算一次
     if read := [to[one] for to, one in ((WORDS, sign), (legend, sign), (legend, single), (WORDS, single)) if one in to]:
         return read[0]
@@ -90,15 +90,16 @@ def read_sheet(rows: list[list[str]], contest: Part, method: Part, file: str) ->
     columns = {BOX.sub(lambda box: f"另选他人{int(box[2] or 1)}", known.get(one, one)): at for at, one in heads.items()}
     columns.setdefault("票号", columns.get("序号", len(rows[top])))
     boxes, remark = [*filter(BOX.fullmatch, columns)], "备注" if "备注" in columns else "说明"
-    read = {*names, "票号", "整票无效", remark, *boxes, *(f"{box}符号" for box in boxes)}
+    read, signs = {*names, "票号", "整票无效", remark, *boxes}, {"整票无效", *(f"{box}符号" for box in boxes)}
     ballots, empty = [], "赞成" if method["writein_unmarked"] == "approve" else "弃权"  # 另选他人没有符号时
-    undrawn = {own for own, sign in method.get("typed", {}).items() if sign == "" not in method["legend"]["approve"]}
+    undrawn = {plain(own) for own, sign in method.get("typed", {}).items() if not sign}  # 表示没有画
+    undrawn &= {*NO, "0", "未选"} if "" in method["legend"]["approve"] else undrawn  # 空白是赞成时，别的都是赞成
     for row in rows[top + 1 :]:
         cells = {heading: row[at].strip() if at < len(row) else "" for heading, at in columns.items()}
-        if all(cells.get(at, "") in ("", "否" * (at == "整票无效")) for at in read) or plain(cells["票号"]) == "合计":
-            continue  # 空行和合计行不是选票；整票无效写“否”，同空着一样
-        void, file = (VOID | {"": "", "否": ""})[plain(cells.get("整票无效", ""))], cells.get("出处", file)
-        cells |= {f"{at}符号": "" for at in boxes if plain(cells.get(f"{at}符号", "")) in undrawn}  # 表示没有画
+        cells |= {at: "" for at in cells if plain(cells[at]) in (NO if at == "整票无效" else undrawn) and at in signs}
+        if not any(cells.get(at) for at in read) or plain(cells["票号"]) == "合计":
+            continue  # 空行和合计行不是选票
+        void, file = (VOID | {"": ""})[plain(cells.get("整票无效", ""))], cells.get("出处", file)
         times = 1 if "张数" in names else int(plain(cells.get("张数", "")).rstrip("张份") or 1)
         for nth in [f"/{one + 1}" for one in range(times)] if times > 1 else [""]:  # 7号这一行的第三张是 7/3
             others = {at: [cells[at], read_mark(cells.get(f"{at}符号") or empty, method)] for at in boxes if cells[at]}
@@ -152,8 +153,8 @@ def cells(sheet: ElementTree.Element, shared: list[str], mark: str) -> list[list
             value, kind, inline = cell.findtext("{*}v") or "", cell.get("t", "n"), cell.find("{*}is")
             if inline is not None or kind == "s":
                 value = shared[int(value)] if inline is None else written(inline)
-            elif kind == "n" and value[-1:].isdigit():
-                value = repr(round(float(value), 6)).removesuffix(".0")  # 时间的末几位，各软件存得不同
+            elif kind in "nb" and value[-1:].isdigit():  # 时间的末几位，各软件存得不同；复选框存成 1、0
+                value = repr(round(float(value), 6)).removesuffix(".0") if kind == "n" else str(value == "1").lower()
             rows[-1] += [""] * (at - 1 - len(rows[-1])) + [value + mark * (formula not in (None, "TRUE()", "FALSE()"))]
     return rows
 

@@ -114,6 +114,17 @@ def test_a_settlement_that_may_mean_checked(signs: str, answers: str, asked: boo
     assert (run.status, "T613" in codes(run)) == (0, asked)
 
 
+@pytest.mark.parametrize(("typed", "asked"), [("×", True), ("√", False)])
+def test_one_tick_that_is_no_sign_of_the_ballot(typed: str, asked: bool, tmp_path: Path) -> None:
+    a_folder(tmp_path)
+    for name, sign in (("a", typed), ("b", "○")):
+        a_workbook(tmp_path / f"{name}.xlsx", {"党委委员": ballot_rows([f"○○{sign}×", *TEN[1:]])})
+    tally("reconcile", "a.xlsx", "b.xlsx", "--out", "核对.xlsx", cwd=tmp_path)
+    settled(tmp_path / "核对.xlsx", ["√"])
+    run = tally("reconcile", "a.xlsx", "b.xlsx", "--apply", "核对.xlsx", "--out", "定.xlsx", cwd=tmp_path)
+    assert (run.status, "已当作票上这一格画的符号" in run.err) == (0, asked)
+
+
 @pytest.mark.parametrize(("sheet", "asked"), [("反对票", True), ("党委委员", False)])
 def test_ones_and_noughts_called_votes_against(sheet: str, asked: bool, tmp_path: Path) -> None:
     a_folder(tmp_path, names=SIX[:2], seats=1, present=5, extra='[input]\ntyped = { "1" = "○", "0" = "×" }')
@@ -132,6 +143,13 @@ def test_settings_saved_under_another_name(name: str, later: int, said: int, tmp
     other.write_text(f'{own.read_text("utf-8")}withdrawn = ["甲一"]', "utf-8")
     os.utime(other, (own.stat().st_mtime + later,) * 2)
     assert codes(tally("count", "ballots.xlsx", cwd=tmp_path)) == ["T873"] * said
+
+
+def test_settings_prepared_for_a_revote_are_no_newer_ones(tmp_path: Path) -> None:
+    own, other = a_whole_folder(tmp_path) / "election.toml", tmp_path / "再次投票.toml"
+    other.write_text(f'stage = "revote"{own.read_text("utf-8")}', "utf-8")
+    os.utime(other, (own.stat().st_mtime + 60,) * 2)
+    assert codes(tally("count", "ballots.xlsx", cwd=tmp_path)) == []
 
 
 @pytest.mark.parametrize(("legend", "marks", "code"), [("L3", "○○○_", "T510"), ("L1", "___×", "T875")])

@@ -82,7 +82,10 @@ def ticked_off(
     signs = {text for _, text in cells}
     numbered = signs <= {"1", "2"} and any(fold(one.a if text == "1" else one.b) != text for one, text in cells)
     elected = (_elected(election, contest, entry.batches[contest.id]) for entry in entries)
-    if (signs == {"√"} or numbered) and (len(cells) >= _DRAGGED or next(elected) != next(elected)):
+    # Where √ is no sign of the ballot and neither typist saw one, a single one is odd enough.
+    unseen = signs == {"√"} and "√" not in election.method.legend.meanings
+    unseen = unseen and all("√" not in (fold(one.a), fold(one.b)) for one, _ in cells)
+    if unseen or ((signs == {"√"} or numbered) and (len(cells) >= _DRAGGED or next(elected) != next(elected))):
         said = say("“核定”一列填的 {signs}，已当作票上这一格画的符号", signs=tuple(sorted(signs)))
         remedy = say("是“核对过”或“第几份”的意思的，改填 甲 或 乙，再核定一次；是照票填的，不用改")
         yield warning("T613", contest.office, said, remedy)

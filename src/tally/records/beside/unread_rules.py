@@ -13,6 +13,7 @@ from tally.records.beside.unused_ballots import MOST_FILES
 from tally.records.beside.workbooks import MOST_BYTES
 
 _EXTENDS = regex(rb"(?m)^(\xef\xbb\xbf)?[ \t]*extends *=")
+_STAGE = regex(rb"(?m)^[ \t]*stage *= *\W+([a-z]+)")
 _A_CONTEST = b"[[contest]]"
 
 
@@ -38,8 +39,13 @@ def later_settings(election: Election, said: Sequence[Problem]) -> Iterator[Prob
                 of_this_vote = _A_CONTEST in content and all(
                     one.office.encode() in content for one in election.contests
                 )
+                of_this_vote = of_this_vote and _stage(content) == _stage(own.read_bytes())
                 if of_this_vote and content.split() != own.read_bytes().split() and path.name not in named:
                     found = say("这份设置比 {file} 新，内容不同，没有读入", file=own.name)
                     yield warning(
                         "T873", path.name, found, say("要照它计的，改在 {file} 里；不用的，移走", file=own.name)
                     )
+
+
+def _stage(settings: bytes) -> bytes:
+    return said[1] if (said := _STAGE.search(settings)) else b"formal"

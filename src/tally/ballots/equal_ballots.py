@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 import re
-from collections import defaultdict
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 
 import numpy as np
 
 from tally.ballots.ballot_columns import TIMES_HEADING, UNSURE_TIMES, times_of
 from tally.ballots.foot import Rows
 from tally.ballots.headings import BOOKKEEPING, NEVER_READ, NOTES, Headings, folded
+from tally.ballots.heap_sizes import MOST_KINDS, MOSTLY, SORTED, doubted_sizes
 from tally.ballots.mixed_heaps import some_of_a_heap, written_on_some
 from tally.ballots.several_numbers import A_HEAP, several_numbers
 from tally.ballots.suspicion import each
@@ -26,9 +26,6 @@ from tally.sheets.grid import Grid
 
 MOST_BALLOTS = 10_000_000
 MOST_EQUAL = 1_000_000  # ballots of one sheet, where rows stand for several
-_MOSTLY = 4  # rows that follow a rule, for each one that does not
-_SELDOM = 10  # rows for each ballot that stands in a heap
-_SORTED, _MOST_KINDS = 5, 4096  # rows of a kind each that show ballots to be sorted; the most that are looked at
 _NUMBER = r"(\d{1,7}|[一两二三四五六七八九十]{1,3})"
 _BALLOTS = regex(rf"(?<![第\d一二三四五六七八九十百]){_NUMBER}(?:张|份|票|人(?=都?这样[投选画]))")
 _SAME = "同样|相同|一样|同上|下同|[同此]类|这样的|同此"
@@ -46,8 +43,7 @@ def with_equal_ballots(grid: Grid, headings: Headings, rows: Rows, batch: Batch)
     said (T325).
 
     Problems: T385 what is no whole number from one, T680 figures under 票数 and the like that may as well say how many
-    marks each ballot has, or that number the rows, T857 (a warning) figures that the 票号 contradict or that
-    were forgotten, T883 (a warning) a heap that stands twice.
+    marks each ballot has, or that number the rows; those of `doubted_sizes`.
     """
     column = headings.of_ballot.get("times")
     if column is None:
@@ -64,7 +60,7 @@ def with_equal_ballots(grid: Grid, headings: Headings, rows: Rows, batch: Batch)
         found = say("“{heading}”一列的数像是每张票上符号的个数，分不清是不是同样的票的张数", heading=heading.strip())
         remedy = say("是同样的票有几张的，表头改为“张数”；是每张票上有几个符号的，表头改为“已选”")
         return batch, [error("T680", where, found, remedy)]
-    if len(rows) > _SORTED and bool((np.diff(times) == 1).all()):
+    if len(rows) > SORTED and bool((np.diff(times) == 1).all()):
         found = say("“{heading}”一列的数一行比一行多1，像是第几张，不是同样的票的张数", heading=heading.strip())
         return batch, [error("T680", where, found, say("是第几张的，表头改为“票号”；确是张数的，调换任意两行"))]
     wrong = rows[times == 0].tolist()
@@ -80,12 +76,10 @@ def with_equal_ballots(grid: Grid, headings: Headings, rows: Rows, batch: Batch)
     named = say("其中每一张的票号写作 {first}、{second}……", first=f"{number}/1", second=f"{number}/2")
     said = [info("T325", where, found, named if number else NOTHING)]
     said += [info("T320", where, say("“{heading}”一列读作张数", heading=heading.strip()))] if unsure else []
-    said += _against_numbers(grid, column, rows, batch.numbers, times) if batch.numbers else []
-    said += _odd_heaps(grid, column, rows, times)
-    said += (*_forgotten(grid, column, rows, times), *_heap_twice(grid, column, rows, batch, times))
-    said += (*_no_heaps(grid, column, rows, times), *some_of_a_heap(grid, headings.remark, rows, times))
+    said += doubted_sizes(grid, column, rows, batch, times)
+    said += some_of_a_heap(grid, headings.remark, rows, times)
     said += written_on_some(grid, headings, rows, times)
-    if len(several) > _SORTED and np.array_equal(times, (batch.marks == Mark.APPROVE).sum(axis=0)):
+    if len(several) > SORTED and np.array_equal(times, (batch.marks == Mark.APPROVE).sum(axis=0)):
         found = say("每一行的张数都恰是这一行赞成的人数，却当作同样的票计入了")
         said.append(warning("T857", where, found, say("是每张票选了几人的，表头改为“已选”")))
     return batch.repeated(times), said
@@ -94,10 +88,10 @@ def with_equal_ballots(grid: Grid, headings: Headings, rows: Rows, batch: Batch)
 def row_of_each_ballot(grid: Grid, headings: Headings, rows: Rows) -> Rows:
     """Return each row as often as its 张数 says, for questions that go by how many ballots show something; of more
     ballots than a hall has, each once."""
-    if (column := headings.of_ballot.get("times")) is None or len(rows) > _MOST_KINDS:
+    if (column := headings.of_ballot.get("times")) is None or len(rows) > MOST_KINDS:
         return rows
     times = [_times(grid.text(row, column)) or 1 for row in rows.tolist()]
-    return np.repeat(rows, times) if 0 < sum(times) <= _MOST_KINDS else rows
+    return np.repeat(rows, times) if 0 < sum(times) <= MOST_KINDS else rows
 
 
 def several_in_one(grid: Grid, headings: Headings, rows: Rows, numbers: Sequence[str]) -> list[Problem]:
@@ -132,7 +126,7 @@ def several_in_one(grid: Grid, headings: Headings, rows: Rows, numbers: Sequence
 def _heaps_by_label(grid: Grid, column: int, rows: Rows) -> dict[int, tuple[int, int, str]]:
     """Return the rows of a column such as 组别 in which each has a label of its own, with a size: 第1摞14张."""
     codes = grid.codes[column, rows]
-    if not 1 < len(rows) == len(grid.used(codes)) <= _MOST_KINDS:
+    if not 1 < len(rows) == len(grid.used(codes)) <= MOST_KINDS:
         return {}
     labels = ((row, A_HEAP.fullmatch(fold(grid.text(row, column)))) for row in rows.tolist())
     return {row: (column, int(heap["count"]), heap[0]) for row, heap in labels if heap}
@@ -144,7 +138,7 @@ def left_empty(table: Grid, batch: Batch) -> Iterator[Problem]:
     if column is not None and batch.nth is not None and batch.rows is not None:
         rows = np.unique(batch.rows[: batch.ballots - batch.unlisted])
         if empty := rows[table.blank()[table.codes[column, rows]]].tolist():
-            cells = tuple(table.address(row, column) for row in empty[:_SORTED])
+            cells = tuple(table.address(row, column) for row in empty[:SORTED])
             found = say("有{count}行没有填张数，各按1张计，请核对：{cells}", count=len(empty), cells=cells)
             yield info("T325", table.place(empty[0], column), found)
 
@@ -190,109 +184,7 @@ def _are_mostly(texts: Sequence[str], numbers: Sequence[int]) -> bool:
     """Tell whether cells hold these numbers, or nothing; whoever counts by hand miscounts some."""
     filled = [(text.strip(), str(number)) for text, number in zip(texts, numbers, strict=True) if text.strip()]
     others = sum(text != number for text, number in filled)
-    return _MOSTLY * others <= sum(text == number != "1" for text, number in filled)
-
-
-def _against_numbers(grid: Grid, column: int, rows: Rows, numbers: Sequence[str], times: Rows) -> list[Problem]:
-    """Warn where each 票号 is that of a heap's first ballot, and a few 张数 do not fit the next one (T857)."""
-    if not all(number.isdecimal() and len(number) < 10 for number in numbers):
-        return []
-    firsts = np.array([*map(int, numbers)], dtype=np.int64)
-    gaps, told = np.diff(firsts), times[: len(firsts) - 1]
-    goes_on = (gaps > 0) & ((firsts[1:] % 100 != 1) | (gaps <= told))  # the next team may begin at 1, or at 201
-    wrong = np.flatnonzero(goes_on & (gaps != told)).tolist()
-    agree = gaps == told
-    if not wrong or np.count_nonzero(agree & (told > 1)) < 2 or np.count_nonzero(agree) < _MOSTLY * len(wrong):
-        return []
-    at = wrong[0]
-    found = say(
-        "张数是{count}，票号却从{first}到{next}，像是{gap}张；这样对不上的有{rows}行",
-        count=int(told[at]),
-        first=numbers[at],
-        next=numbers[at + 1],
-        gap=int(gaps[at]),
-        rows=len(wrong),
-    )
-    return [warning("T857", grid.place(int(rows[at]), column), found, say("再数一遍这几摞，改正张数或票号"))]
-
-
-def _forgotten(grid: Grid, column: int, rows: Rows, times: Rows) -> list[Problem]:
-    """Warn of empty cells under 张数 where the typist writes a 1 for a single ballot (T857)."""
-    empty = rows[grid.blank()[grid.codes[column, rows]]]
-    written = int(np.count_nonzero(times == 1)) - len(empty)
-    few = 2 * len(empty) <= written and _MOSTLY * len(empty) <= len(rows)
-    sorted_ = written > 1 and np.count_nonzero(times > 1) > 1  # a sheet of all kinds, some of which did not come
-    if not (len(empty) and (few or sorted_)):
-        return []
-    found = say("有{count}行没有填张数，各按1张计；别的行只有一张的都填了1", count=len(empty))
-    return [
-        warning(
-            "T857", grid.place(int(empty[0]), column), found, say("再数一遍这几摞，填上张数；一张也没有的，删去那一行")
-        )
-    ]
-
-
-def _odd_heaps(grid: Grid, column: int, rows: Rows, times: Rows) -> list[Problem]:
-    """Warn of a few small heaps among ballots that were typed one by one (T857): nobody sorts so."""
-    heaps = np.flatnonzero(times > 1)
-    if _SELDOM * int(times[heaps].sum()) > len(rows):
-        return []
-    found = say("别的票都是一张一行，只有{rows}行按张数计作{count}张", rows=len(heaps), count=int(times[heaps].sum()))
-    return [warning("T857", grid.place(int(rows[heaps[0]]), column), found, say("再数一遍这几摞，改正张数或票号"))]
-
-
-def _no_heaps(grid: Grid, column: int, rows: Rows, times: Rows) -> Iterator[Problem]:
-    """Warn of figures that count rows (T857): each says how many follow up to the next, or they rise by one."""
-    heaps = np.flatnonzero(times > 1)
-    if times[heaps].min() > _SORTED and np.array_equal(times[heaps], np.diff([*heaps, len(rows)])):
-        found = say(
-            "张数{count}恰是从这一行起的行数，像是这一摞的张数，却当作同样的票计入了", count=int(times[heaps[0]])
-        )
-        yield warning("T857", grid.place(int(rows[heaps[0]]), column), found, say("每张票各录了一行的，清空张数"))
-    rising = (np.diff(times) == 1).tobytes().find(b"\1" * _SORTED)
-    if rising >= 0:
-        found = say("从这一行起张数一行比一行多1，像是拖下来的")
-        yield warning("T857", grid.place(int(rows[rising]), column), found, say("再数一遍这几摞，改正张数或票号"))
-
-
-def _heap_twice(grid: Grid, column: int, rows: Rows, batch: Batch, times: Rows) -> list[Problem]:
-    """Warn of two heaps with the same marks where all other ballots were sorted into one row for each kind, and of
-    two great ones where no other heap stands twice (T883)."""
-    if len(rows) > _MOST_KINDS:
-        return []
-    named = {name.ballot for name in batch.write_ins}
-    kinds: dict[bytes, list[int]] = defaultdict(list)
-    for at in (at for at in range(len(rows)) if at not in named and not batch.void[at]):
-        kinds[batch.marks[:, at].tobytes()].append(at)
-    twice = [heaps for heaps in kinds.values() if heaps[1:]]
-    alone = len(twice) == 1 and len(kinds) >= _SORTED and len(twice[0]) == 2 and min(times[twice[0]]) > 1
-    if not (pair := twice[0] if alone else _great_twice(kinds.values(), times)):
-        return []
-    first, second = pair
-    if not alone and _told_apart(grid, int(rows[first]), int(rows[second])):
-        return []
-    both = {"count": int(times[second]), "row": grid.row_number(int(rows[first])), "other": int(times[first])}
-    found = say("这一行（{count}张）与第{row}行（{other}张）的符号相同，都已计入；别的画法都只有一行", **both)
-    found = found if alone else say("这一行（{count}张）与第{row}行（{other}张）的符号相同，都已计入", **both)
-    remedy = say("对照这两摞票：录了两遍的删去一行，复制了没有改的改正符号；确是两摞的，不用改")
-    return [warning("T883", grid.place(int(rows[second]), column), found, remedy)]
-
-
-def _told_apart(grid: Grid, first: int, second: int) -> bool:
-    """Whether two rows have the names of different teams or boxes."""
-    cells = zip(grid.row_texts(first), grid.row_texts(second), strict=True)
-    return any("" != one != other != "" and re.search("[组箱团]", one + other) for one, other in cells)
-
-
-def _great_twice(kinds: Collection[Sequence[int]], times: Rows) -> list[int]:
-    """Return the only two heaps of one kind. Two teams in one sheet have their largest heap in common: so they must be
-    neighbours, or other heaps must show that all ballots were sorted at once."""
-    heaps = [own for rows in kinds if (own := [at for at in rows if times[at] >= _SORTED])]
-    twice = [rows for rows in heaps if rows[1:]]
-    if len(twice) != 1 or twice[0][2:]:
-        return []
-    once = heaps[2:] and sum(len(rows) > 1 for rows in kinds) == 1
-    return twice[0] if twice[0][1] == twice[0][0] + 1 or once else []
+    return MOSTLY * others <= sum(text == number != "1" for text, number in filled)
 
 
 def ballots_of_rows(grid: Grid, column: int | None, rows: Rows) -> tuple[Rows, list[Problem]]:

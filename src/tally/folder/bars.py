@@ -19,6 +19,10 @@ SURE = regex(  # in whatever list they stand; the other words are in many a life
     "|([无没]有?|不具[有备])被?选举权|(取消|终止|停止|暂停).{0,4}(资格|权利|党籍)|(资格|权利)已?被?(取消|终止|停止)"
 )
 _PERHAPS = regex("开除|立案|转出|调离|受.{0,6}处分|处分(人员|名单)")
+_ASIDE = regex(  # what people add to a post, cut short
+    r"[(（\[【，,、;；/ ]\s*(预备|待转正|非党|党外|非中共|无党派|(?:共青)?团员|群众|列席)"
+    r"(?:党员|人士|干部)?\s*(?:[)）\]】，,、;；/]|$)"
+)
 _DENIED = regex(  # before such words; 因非法集资被 and 未缴党费被 deny nothing
     "((没|未|无|不存在|不是)([曾经有受到过被因和或及、]|任何|违[纪法]|发现|党纪|政务|组织|立案|[审调]查|处分|采取|留置|逮捕)*|非)$"
 )
@@ -51,7 +55,11 @@ def surely_bars(text: str) -> str:
 
     >>> [surely_bars(text) for text in ("老党员，已故", "特邀代表", "特邀监督员", "2019年调离原单位")]
     ['已故', '特邀', '', '']
+    >>> [surely_bars(text) for text in ("东村委员（预备）", "副镇长，党外", "民兵连长（预备役）", "党外干部科科长")]
+    ['预备', '党外', '', '']
     """
+    if len(text) <= LONGEST and (aside := _ASIDE.search(text)) and not _OVER.search(text.rstrip("）) ")):
+        return aside[1]
     words = bar(text) if len(text) <= SHORT and not _OVER.search(text) else ""
     return words if SURE.search(words) or text.strip().removeprefix(words) in ("", "代表", "人员") else ""
 

@@ -63,6 +63,9 @@ _OF_A_LIFE = regex("次数|[上历往]一?届|首次|初次|连任|[职执从专
 _POINTS = regex(
     r"[\d一二三四五六七八九十]号|序号\d|第.{1,2}[位名行]|最后|[*＊※△▲★☆#]|斜体|[粗色线]|标[红黄灰]|[红灰]字|括号"
 )
+_IN_PLACE_OF = regex(  # it is the other one who has left
+    r"^[系现]?(?:[接顶代]替|接任)(?![人者为:：])[^，,；;。]{1,12}的[^，,；;。由被后（(]{2,3}(?:同志)?(?:[，,；;。]|$)"
+)
 _SIGNED = regex(r"(?!.?[选出]人)\w{2,3}人[:：]")
 _MERGED = 50  # columns
 _LONGEST = 20  # characters; longer texts in columns of other names tell of a life
@@ -172,6 +175,7 @@ def doubting_notes(table: Table, rows: Sequence[Row], candidates: Sequence[Candi
         others += (heading for at, heading in leaving.items() if _affirms(unread.get(at, "")))
         others += (text for text in own if re.fullmatch("已?退[出选]", text.strip()))
         others += (said[0] for text in own if (said := _STRUCK_OFF.search(text)))
+        remarks, others = ([_IN_PLACE_OF.sub("", text) for text in texts] for texts in (remarks, others))
         rare = (text for text in remarks if text and common[text] <= max(len(rows) // 2, 1))
         unknown = (text for text in rare if puts_in_doubt(text))
         leaves = next(filter(_LEAVES.search, filter(None, (*remarks, *others))), "")

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
+from dataclasses import field
 from datetime import date
 from decimal import Decimal
 from functools import lru_cache
@@ -57,6 +58,8 @@ class Rows:
 
     rows: tuple[Row, ...]
     problems: tuple[Problem, ...]
+    header: int = 0  # the row of the headings
+    columns: dict[str, int] = field(default_factory=dict)  # where each of them stands
 
 
 def read_rows(table: Table, columns: Sequence[Column]) -> Rows:
@@ -97,7 +100,7 @@ def read_rows(table: Table, columns: Sequence[Column]) -> Rows:
             rows.append(Row(number, values, places))
     problems += misleading(table, table.untrusted, [row.number for row in rows], [*places.values()])
     problems += noted(table)
-    return Rows(tuple(rows), (*problems, *_left_out(table, notes)))
+    return Rows(tuple(rows), (*problems, *_left_out(table, notes)), header, places)
 
 
 def _cells(table: Table, row: int) -> tuple[str, ...]:

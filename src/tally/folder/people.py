@@ -8,6 +8,7 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, error, place, warning
 from tally.domain.regex import regex
 from tally.domain.text_width import quoted
+from tally.folder.above_headings import above_headings
 from tally.folder.candidate_notes import denies
 from tally.folder.columns import Column, Row, Rows, nameless, read_rows
 from tally.folder.parted_lists import TAKE_THEM_OUT, others_below
@@ -29,13 +30,14 @@ _FOLLOW_IT = say("这一行说到有人不能参选或当选：先照它改好�
 def read_people(table: Table, columns: Sequence[Column]) -> Rows:
     """Read the rows that name somebody, in the column `name`.
 
-    Problems: those of `read_rows`; T260 a row without a name, T276 one whose name is none; T277 (a warning) a name with
+    Problems: those of `read_rows` and `above_headings`;
+    T260 a row without a name, T276 one whose name is none; T277 (a warning) a name with
     a figure in it, T278 (a warning) a row with nothing but a name where every other one tells more, or below
     a label such as 填表人：, T317 (a warning) a hidden sheet.
     """
     sheet = read_rows(table, columns)
     wrong = misnomers([row["name"] for row in sheet.rows])
-    problems = [*sheet.problems]
+    problems = [*sheet.problems, *(above_headings(table, sheet) if sheet.header else ())]
     if not table.visible:
         remedy = say("取消隐藏看一看；是不用的旧名单，删去它，换成现在的名单")
         problems.append(warning("T317", place(table.file, table.sheet), say("读入的名单在隐藏的工作表里"), remedy))

@@ -1,0 +1,88 @@
+"""People above the headings, a standing added to a post, and running totals: none passes without a word."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from itertools import accumulate
+from pathlib import Path
+
+import pytest
+
+from building import a_folder, a_workbook, ballot_rows
+from cli.test_one_way_on import codes
+from running import Run, tally
+
+pytestmark = pytest.mark.long
+
+PEOPLE = ("王小满", "周谷雨", "马立春", "孙惊蛰")
+
+
+def listed(folder: Path, rows: Sequence[Sequence[object]]) -> Run:
+    a_workbook(a_folder(folder, names=PEOPLE) / "candidates.xlsx", {"党委委员": rows})
+    return tally("candidates", cwd=folder)
+
+
+@pytest.mark.parametrize(
+    ("above", "said"),
+    [
+        (("", "白露", "女"), ["T260"]),
+        ((5, "库尔班", "男"), ["T260"]),
+        (("", "白露", ""), ["T278"]),
+        ((5, "白　露", ""), ["T278"]),
+        (("", "柳溪镇", ""), []),
+        (("", "花名册", ""), []),
+        (("填表人：", "白露", ""), []),
+        (("", "党委委员候选人名单", ""), []),
+    ],
+)
+def test_a_row_above_the_headings(above: Sequence[object], said: list[str], tmp_path: Path) -> None:
+    run = listed(tmp_path, [above, ("序号", "姓名", "性别"), *((at, name, "男") for at, name in enumerate(PEOPLE, 1))])
+    assert (codes(run), run.status) == (said, said == ["T260"])
+
+
+def test_headings_sorted_to_the_very_end(tmp_path: Path) -> None:
+    run = listed(tmp_path, [*((name, "男") for name in PEOPLE), ("姓名", "性别")])
+    assert (codes(run), "有4行像是人" in run.err, "第5行" in run.err) == (["T260"], True, True)
+
+
+@pytest.mark.parametrize(
+    ("remark", "asked"),
+    [
+        ("接替已退出的赵大寒", False),
+        ("顶替调离的赵大寒同志", False),
+        ("已退出，由赵大寒接替", True),
+        ("接替已退出的赵大寒，后也退出", True),
+        ("接替已退出的赵大寒后也退出", True),
+    ],
+)
+def test_who_has_left(remark: str, asked: bool, tmp_path: Path) -> None:
+    run = listed(tmp_path, [("姓名", "备注"), *((name, remark * (name == "马立春")) for name in PEOPLE)])
+    assert codes(run) == ["T279"] * asked
+
+
+@pytest.mark.parametrize("heading", ["单位及职务", "工作单位"])
+@pytest.mark.parametrize(
+    ("post", "asked"),
+    [("东村委员（预备）", True), ("东村村民(非党)", True), ("副镇长，党外人士", True), ("民兵连长（预备役）", False)],
+)
+def test_a_standing_added_to_a_post(heading: str, post: str, asked: bool, tmp_path: Path) -> None:
+    folder = a_folder(tmp_path, names=PEOPLE, present=5)
+    posts = [
+        *((name, f"{village}村支部书记") for name, village in zip(PEOPLE, "东南西北", strict=True)),
+        ("钱夏至", post),
+    ]
+    a_workbook(folder / "roster.xlsx", {"名册": [("姓名", heading), *posts]})
+    rows = ballot_rows([(*"○○××", "钱夏至", "○")] * 4 + ["○○○×"], ("票号", *PEOPLE, "另选他人1", "另选他人1符号"))
+    run = tally("count", a_workbook(folder / "票.xlsx", {"党委委员": rows}).name, cwd=folder)
+    assert ("T279" in codes(run)) == asked
+
+
+@pytest.mark.parametrize(
+    ("sizes", "asked"),
+    [([*accumulate([26, 9, 4, 3])], True), ([*accumulate([4, 26, 9, 2])], True), ([2, 5, 9, 26], False)],
+)
+def test_running_totals_for_heaps(sizes: list[int], asked: bool, tmp_path: Path) -> None:
+    rows = ([*("○×"[at == out] for at in range(4)), size] for out, size in enumerate(sizes))
+    a_workbook(tmp_path / "票.xlsx", {"党委委员": [[*PEOPLE, "张数"], *rows]})
+    run = tally("count", "票.xlsx", "--seats", 3, cwd=tmp_path)
+    assert (f"那样共{sizes[-1]}张，现在计作{sum(sizes)}张" in run.err) == asked

@@ -1,10 +1,11 @@
-"""People above the headings, a standing added to a post, and running totals: none passes without a word."""
+"""People above the headings, a standing added to a post, running totals, exchanged headings: none passes without a word."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 from itertools import accumulate
 from pathlib import Path
+from random import Random
 
 import pytest
 
@@ -86,3 +87,16 @@ def test_running_totals_for_heaps(sizes: list[int], asked: bool, tmp_path: Path)
     a_workbook(tmp_path / "票.xlsx", {"党委委员": [[*PEOPLE, "张数"], *rows]})
     run = tally("count", "票.xlsx", "--seats", 3, cwd=tmp_path)
     assert (f"那样共{sizes[-1]}张，现在计作{sum(sizes)}张" in run.err) == asked
+
+
+@pytest.mark.parametrize("exchanged", ["10", "01", "110", "1100"])
+def test_any_team_may_have_the_headings_that_are_right(exchanged: str, tmp_path: Path) -> None:
+    """By position 马立春 is elected; the teams under exchanged headings give the seat to 孙惊蛰."""
+    sheets, random = {}, Random(1)
+    for team, wrong in enumerate(exchanged):
+        third = 14 + team if wrong == "1" else 9 + team
+        marks = random.sample(["○○○×"] * third + ["○○×○"] * 10 + ["×○○○", "○×○○"], third + 12)
+        names = (*PEOPLE[:2], *PEOPLE[2:][:: -1 if wrong == "1" else 1])
+        sheets[f"{'一二三四'[team]}组"] = [names, *map(tuple, marks)]
+    run = tally("count", a_workbook(tmp_path / "票.xlsx", sheets).name, "--seats", 3, cwd=tmp_path)
+    assert codes(run).count("T219") == 1

@@ -22,6 +22,7 @@ from tally.records.questions.at_stake import Votes, concerned, votes_of
 from tally.records.vote_chain import OUT
 
 Printed = Mapping[str, Mapping[str, Any]]
+_ORDERS = 8  # that are tried
 _CHECKIN = "checkin.json"
 
 
@@ -103,26 +104,31 @@ def _by_position(result: ContestResult, votes: Votes, printed: Printed) -> Itera
     Where it was not printed here, a sheet in an order of its own may well follow it: then only two of several that
     have changed places are asked about. So it is with tally sheets, which are mostly filled in by name; but one is read
     as most others are where it differs from them. Names that a program has sorted may have left their figures.
+    Where sheets of single ballots differ, any of them may be the one that follows the ballot.
     """
     names = [who.name for who in result.contest.candidates]
     on_paper = last_order(printed.values(), result.contest.id, names) if len({*names}) == len(names) else None
     known, ballot = bool(on_paper), [*map(names.index, on_paper)] if on_paper else [*range(len(names))]
-    other, where = votes.copy(), ""
     sheets = [tuple(sorted(range(len(pile.columns)), key=pile.columns.__getitem__)) for pile in result.piles]
     usual = next((sheet for sheet, times in Counter(sheets).items() if 2 * times > len(sheets)), ())
     if len(sheets) == 2 and all(pile.seen for pile in result.piles):
         usual = (*ballot,) if (*ballot,) in sheets else sheets[0]
-    for pile, sheet in zip(result.piles, sheets, strict=True):
-        odd = usual not in ((), sheet) and not (pile.seen and known)
-        order = usual if odd else ballot
-        moved = sum(map(ne, sheet, order))
-        by_machine = moved and sorted_by_a_program([names[at] for at in sheet])
-        if moved and (odd or (known and pile.seen) or moved == 2 < len(names) - 1 or by_machine):
-            where = where or pile.name
-            for headed, meant in zip(sheet, order, strict=True):
-                other[meant] += pile.count.candidates[headed].approve - pile.count.candidates[meant].approve
-    if people := concerned(result, votes, other) if where else ():
-        yield where, people
+    typed = dict.fromkeys(sheet for pile, sheet in zip(result.piles, sheets, strict=True) if pile.seen and sheet)
+    rivals = [*typed][:_ORDERS] if len(typed) > 1 and not known else []
+    for right in dict.fromkeys((usual, *rivals)):
+        other, where = votes.copy(), ""
+        for pile, sheet in zip(result.piles, sheets, strict=True):
+            odd = right not in ((), sheet) and not (pile.seen and known)
+            order = right if odd else ballot if right == usual else sheet
+            moved = sum(map(ne, sheet, order))
+            by_machine = moved and sorted_by_a_program([names[at] for at in sheet])
+            if moved and (odd or (known and pile.seen) or moved == 2 < len(names) - 1 or by_machine):
+                where = where or pile.name
+                for headed, meant in zip(sheet, order, strict=True):
+                    other[meant] += pile.count.candidates[headed].approve - pile.count.candidates[meant].approve
+        if people := concerned(result, votes, other) if where else ():
+            yield where, people
+            return
 
 
 def _other_order(result: ContestResult, votes: Votes, printed: Printed) -> Iterator[Problem]:

@@ -1,4 +1,4 @@
-"""People above the headings, a standing added to a post, running totals, exchanged headings: none passes without a word."""
+"""What stands where nobody looks for it (above the headings, behind a post, in the next folder) is said."""
 
 from __future__ import annotations
 
@@ -100,3 +100,20 @@ def test_any_team_may_have_the_headings_that_are_right(exchanged: str, tmp_path:
         sheets[f"{'一二三四'[team]}组"] = [names, *map(tuple, marks)]
     run = tally("count", a_workbook(tmp_path / "票.xlsx", sheets).name, "--seats", 3, cwd=tmp_path)
     assert codes(run).count("T219") == 1
+
+
+def test_a_trial_in_the_folder_of_one_team(tmp_path: Path) -> None:
+    for team, marks in (("一组", ["○○○×"] * 7 + ["○○×○"] * 3), ("二组", ["○○×○"] * 9 + ["○×○○"])):
+        (tmp_path / team).mkdir()
+        a_workbook(tmp_path / team / "ballots.xlsx", {"党委委员": ballot_rows(marks, ("票号", *PEOPLE))})
+    assert "计的只是“一组/ballots.xlsx" in tally("count", "ballots.xlsx", "--seats", 3, cwd=tmp_path / "一组").out
+    assert "和其他录入表一起计票" in tally("count", "一组/ballots.xlsx", "--seats", 3, cwd=tmp_path).err
+
+
+@pytest.mark.parametrize("words", ["3、4两格录颠倒了", "后两格填反了", "错了一列"])
+def test_a_remark_that_undoes_among_many_that_describe(words: str, tmp_path: Path) -> None:
+    remarks = [*(f"{colour}色笔画得{size}" for colour in "蓝黑红绿紫" for size in "大小轻"), words, words]
+    rows = ballot_rows([(*"○○○×", remark) for remark in remarks], ("票号", *PEOPLE, "备注"))
+    run = tally("count", a_workbook(tmp_path / "票.xlsx", {"党委委员": rows}).name, "--seats", 3, cwd=tmp_path)
+    assert words in run.err
+    assert words in run.account

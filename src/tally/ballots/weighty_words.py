@@ -8,7 +8,9 @@ from itertools import islice
 from tally.domain.regex import regex
 from tally.domain.text_width import quoted
 
-_UNDOES = regex("录[反错串]|[漏错多少][录计]|剔除|作废|存疑|退出|不再[作参是]|对调|未录|未盖")
+_UNDOES = regex(
+    "[录填写记抄弄][反错串]|[漏错多少][录计]|剔除|作废|存疑|退出|不再[作参是]|对调|颠倒|[互调]换|错了?一?[行列格位]|未录|未盖"
+)
 _COUNTS = regex(r"[\d两二三四五六七八九十几]\s*(张|号?票)|另有|迟到|更正|应[为是]|^(备?注|说明)[:：]")
 _NOTHING_AMISS = regex("(无(?![效法])|没有|未发现|剩余)[^，,。；;]*")
 _OF_THE_COUNT = regex("[更纠改订]正|勘误|退[出选]|(无效|废票|作废|存疑|另选|补录|取消|[更替]换)(?!.*(办法|须知|流程))")

@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator
 from tally.ballots.ballot_columns import REMARK_HEADING
 from tally.ballots.notes.unused_text import Unused
 from tally.ballots.unfollowed.harmless import is_commonplace
+from tally.ballots.weighty_words import UNDOES, weight
 from tally.domain.message import Message, say
 from tally.domain.regex import regex
 from tally.names.titles import is_likely_name
@@ -39,7 +40,9 @@ def account(unused: Iterable[Unused], *, whole: bool = False) -> Iterator[Messag
     ranked = sorted(
         (_is_usual(text, some[0]), nth, at, text)
         for at, some in enumerate(told)
-        for nth, text in enumerate(sorted(some[0].texts, key=lambda text: _is_usual(text, some[0])))
+        for nth, text in enumerate(
+            sorted(some[0].texts, key=lambda text: (_is_usual(text, some[0]), weight(text) < UNDOES))
+        )
         if whole
         or nth < _IN_A_LINE
         or text in some[0].texts[: some[0].notes]

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from functools import cached_property
 from itertools import chain, islice, product
 from operator import attrgetter
@@ -17,7 +18,7 @@ from tally.ballots.ballot_columns import TO_VOID
 from tally.ballots.by_hand.figures import noted_for_each
 from tally.ballots.by_hand.which_ballots import other_result
 from tally.ballots.headings import COVER, HEADER_WITHIN
-from tally.ballots.other_team import teams_named
+from tally.ballots.other_team import are_other_teams, teams_named
 from tally.ballots.rulings import SHEETS, holds_rulings, is_a_blank_form, read_rulings
 from tally.counting.canvass import ranked_people
 from tally.counting.decide import decide
@@ -243,7 +244,10 @@ class _Count:
         people = ranked_people(self.election, self.election.contest(kept["id"]), total)
         elected = decide(people, kept["places"], kept["majority"]["need"]).elected
         names = [kept["candidates"][who]["name"] if isinstance(who, int) else total.spellings[who] for who in elected]
-        return other_people(kept, names, shown)
+        said = other_people(kept, names, shown)
+        counted = (file["path"] for file in self.record["inputs"] if file["role"] == "ballots")
+        further = all(are_other_teams(shown, path) for path in counted)  # then it is hardly a version of ours
+        return (replace(one, remedy=_REMEDY) for one in said) if further else said
 
     def _of_file(self, other: Counted, path: Path, shown: str) -> Iterator[Problem]:
         codes, earlier = {one.code for one in other.problems}, _EARLIER.search(path.stem)

@@ -26,7 +26,7 @@ _SHOWN = 6  # ranges
 def part_of_the_hall(canvass: Canvass) -> Iterator[Message]:
     """Yield one sentence if the ballots may be a part only."""
     piles = [pile for result in canvass.results if result.collected <= _MOST for pile in result.piles]
-    if counted := _uneven_numbers(piles) or _sole_team(piles):
+    if counted := _uneven_numbers(piles) or _sole_team(piles, canvass.election.folder.absolute().name):
         yield say("计的只是{counted}。还有别的票的，一起给出；写 --present 实到人数，就核对张数。", counted=counted)
 
 
@@ -72,7 +72,10 @@ def _by_team(number: str) -> tuple[str, int, str]:
     return number.rpartition("-")[0], len(number), number
 
 
-def _sole_team(piles: Sequence[Pile]) -> str:
+def _sole_team(piles: Sequence[Pile], folder: str) -> str:
+    """Return what the piles are called if all are one team's, by their names or by the `folder` that people are in."""
     teams = [teams_named(pile.name) for pile in piles]
+    if piles and not any(teams) and len(teams_named(folder)) == 1:
+        return f"“{folder}/{piles[0].name}”"
     alone = teams and len(teams[0]) == 1 and all(team == teams[0] for team in teams)
     return f"“{piles[0].name}”" if alone else ""

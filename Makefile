@@ -90,6 +90,7 @@ recounts: $(READY)
 copies: $(READY)
 	$(BIN)/python tests/trust/copied_piles.py 10000
 	$(BIN)/python tests/trust/thinned_piles.py 10000
+	$(BIN)/python tests/trust/contained_piles.py 10000
 	$(BIN)/python tests/trust/edited_stretches.py 10000
 	$(BIN)/python tests/trust/typed_twice.py 10000
 	$(BIN)/python tests/trust/stacked_piles.py 10000

@@ -10,6 +10,7 @@ from tally.ballots.layouts.layout import is_of
 from tally.ballots.number_order import said_by_number
 from tally.counting.patterns import Order, Patterns
 from tally.counting.pieces import PileCount
+from tally.counting.twice.contained_copy import contained_copies
 from tally.counting.twice.copies import Copy, find_copies
 from tally.counting.twice.equal_figures import equal_figures, figures_of_a_stretch, mostly_equal, unchanged_copies
 from tally.counting.twice.even_deal import TEAMS
@@ -61,7 +62,10 @@ def ballots_given_twice(election: Election, piles: Piles) -> list[Problem]:
         or _put_back(election, alone, piles)
     )
     thinned = [] if errors_among(said) else _thinned(election, piles)
-    return thinned if errors_among(thinned) else said or thinned or typed_twice(election, alone)
+    contained = [] if errors_among([*said, *thinned]) else _contained(election, piles)
+    if certain := next(filter(errors_among, (thinned, contained)), None):
+        return certain
+    return said or thinned or typed_twice(election, alone) or contained
 
 
 def _thinned(election: Election, piles: Piles) -> list[Problem]:
@@ -79,6 +83,26 @@ def _thinned(election: Election, piles: Piles) -> list[Problem]:
             )
             if one.certain or name not in problems:
                 problems[name] = (error if one.certain else warning)(COPY, name, said, _unless_distinct(election, name))
+    return [*problems.values()]
+
+
+def _contained(election: Election, piles: Piles) -> list[Problem]:
+    """Say which piles hold the ballots of others, once for each file or sheet whatever its contests."""
+    problems: dict[str, Problem] = {}
+    for key, found in piles.items():
+        names = [_part_of(pile, election.contest(key)) for pile in found]
+        for one in contained_copies([pile.patterns.order for pile in found], len(piles)):
+            name, sources = names[one.holder], tuple(names[at] for at in one.sources)
+            looked_at = (is_distinct(election, found[at].name) for at in one.sources)
+            if is_distinct(election, found[one.holder].name) or all(looked_at):
+                continue
+            said = say("{piles} 的{count}张票，这里也都有画得相同的，不像巧合", piles=sources, count=one.alike)
+            remedy = say(
+                "含着别的组的票的，只留自己的，或只计这一份；核对过，确是两摞票的，写 [input] distinct = [{distinct}]",
+                distinct=with_distinct(election, name),
+            )
+            if one.certain or name not in problems:
+                problems[name] = (error if one.certain else warning)(COPY, name, said, remedy)
     return [*problems.values()]
 
 

@@ -18,7 +18,7 @@ from tally.counting.patterns import Order
 from tally.counting.twice.even_deal import TEAMS
 from tally.domain.frozen import frozen
 
-_SAID, _REFUSED = 10**4, 10**7  # once in so many elections: a tenth of the limits, which all tests for copies share
+SAID, REFUSED = 10**4, 10**7  # once in so many elections: a tenth of the limits, which all tests for copies share
 _MOST = 512  # ballots of a contest; the work grows with their square
 _CHANGED, _SHUFFLED = 4, 4  # ballots, one in ten at most; piles that are tried in every order
 
@@ -50,7 +50,7 @@ def thinned_copies(piles: Sequence[Order], contests: int) -> Iterator[Thinned]:
             if len(copy) < len(joined[sources]) and changed <= min(_CHANGED, len(copy) // 10):
                 tries = contests * len(piles) ** 2 * (1 if sources == orders[0] else len(orders))
                 rarity = _rarity(copy, joined[sources], whole, changed) // tries
-                found += [Thinned(at, sources, alike, rarity >= _REFUSED)] if rarity >= _SAID else []
+                found += [Thinned(at, sources, alike, rarity >= REFUSED)] if rarity >= SAID else []
         yield from sorted(found, key=lambda one: not one.certain)[:1]
 
 

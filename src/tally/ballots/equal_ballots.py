@@ -14,6 +14,7 @@ from tally.ballots.heap_sizes import MOST_KINDS, MOSTLY, SORTED, doubted_sizes
 from tally.ballots.mixed_heaps import some_of_a_heap, written_on_some
 from tally.ballots.several_numbers import A_HEAP, several_numbers
 from tally.ballots.suspicion import each
+from tally.ballots.team_column import teams_of
 from tally.domain.ballot import Batch, Choice
 from tally.domain.legend import Mark, fold
 from tally.domain.message import NOTHING, Message, say
@@ -76,7 +77,7 @@ def with_equal_ballots(grid: Grid, headings: Headings, rows: Rows, batch: Batch)
     named = say("其中每一张的票号写作 {first}、{second}……", first=f"{number}/1", second=f"{number}/2")
     said = [info("T325", where, found, named if number else NOTHING)]
     said += [info("T320", where, say("“{heading}”一列读作张数", heading=heading.strip()))] if unsure else []
-    said += doubted_sizes(grid, column, rows, batch, times)
+    said += doubted_sizes(grid, column, rows, batch, times, teams_of(grid, headings.row, batch))
     said += some_of_a_heap(grid, headings.remark, rows, times)
     said += written_on_some(grid, headings, rows, times)
     if len(several) > SORTED and np.array_equal(times, (batch.marks == Mark.APPROVE).sum(axis=0)):

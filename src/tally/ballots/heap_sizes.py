@@ -8,6 +8,7 @@ from __future__ import annotations
 import re
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Sequence
+from dataclasses import replace
 
 import numpy as np
 
@@ -23,9 +24,11 @@ _SELDOM = 10  # rows for each ballot that stands in a heap
 _RISING = 4  # heaps
 
 
-def doubted_sizes(grid: Grid, column: int, rows: Rows, batch: Batch, times: Rows) -> list[Problem]:
+def doubted_sizes(
+    grid: Grid, column: int, rows: Rows, batch: Batch, times: Rows, teams: Sequence[str]
+) -> list[Problem]:
     """Warn of the `times` for which `rows` stand, some of them for several ballots (T857), and of a heap that stands
-    twice (T883)."""
+    twice (T883): in the sheet, or in one of the `teams` that its rows name."""
     if _are_added_up(times):
         found = say(
             "张数一行比一行多，像是累计数：那样共{last}张，现在计作{count}张",
@@ -38,7 +41,7 @@ def doubted_sizes(grid: Grid, column: int, rows: Rows, batch: Batch, times: Rows
         *(_against_numbers(grid, column, rows, batch.numbers, times) if batch.numbers else ()),
         *_odd_heaps(grid, column, rows, times),
         *_forgotten(grid, column, rows, times),
-        *_heap_twice(grid, column, rows, batch, times),
+        *(_heap_twice(grid, column, rows, batch, times) or _twice_in_a_team(grid, column, rows, batch, times, teams)),
         *_no_heaps(grid, column, rows, times),
     ]
 
@@ -139,6 +142,15 @@ def _heap_twice(grid: Grid, column: int, rows: Rows, batch: Batch, times: Rows) 
     found = found if alone else say("这一行（{count}张）与第{row}行（{other}张）的符号相同，都已计入", **both)
     remedy = say("对照这两摞票：录了两遍的删去一行，复制了没有改的改正符号；确是两摞的，不用改")
     return [warning("T883", grid.place(int(rows[second]), column), found, remedy)]
+
+
+def _twice_in_a_team(
+    grid: Grid, column: int, rows: Rows, batch: Batch, times: Rows, teams: Sequence[str]
+) -> Iterator[Problem]:
+    for team in dict.fromkeys(teams):
+        own = np.flatnonzero([team == one for one in teams])
+        for one in _heap_twice(grid, column, rows[own], batch.taken(own), times[own]):
+            yield replace(one, found=say("{place}：{found}", place=team, found=one.found))
 
 
 def _told_apart(grid: Grid, first: int, second: int) -> bool:

@@ -103,6 +103,10 @@ def look_over(sheet: ReadSheet, reading: Reading, *, summed: bool) -> None:
         lines = () if sheet.skip or sheet.exported else passed_over(sheet.grid, piles, sheet.parts[0].layout)
         reading.problems += (one for one in lines if f"“{one.found.values.get('heading')}" not in told)
         reading.problems += meant_for_both(sheet.tables(piles), piles) if sheet.election.contests[1:] else ()
+        if piles[1:] and all(one.code not in ("T876", "T883") for one in reading.problems[sheet.first_problem :]):
+            from tally.ballots.slid_rows import slid_rows
+
+            reading.problems += slid_rows(sheet.grid, piles)
         reading.senders += senders_of(from_its_headings(sheet.grid), (pile.contest.id for pile in piles))
     if len({part.contest.id for part in sheet.parts}) == 1 and own and not sheet.exported:
         said = {one.found.template for one in reading.problems[sheet.first_problem :]}

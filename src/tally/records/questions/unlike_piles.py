@@ -208,6 +208,8 @@ def _line_reversed(result: ContestResult, whole: Count, pile: Pile) -> Iterator[
     votes against changed places."""
     own, unused, others = pile.count.valid, _unused(result, pile.count), whole.valid - pile.count.valid
     blank = own - max(votes_of(pile.count).values(), default=0)  # at most
+    if any(abstentions := [one.abstain for one in pile.count.candidates]):  # else they may stand among those against
+        blank = min(abstentions)
     explained = 3 * unused <= 4 * result.contest.seats * blank  # most of it, by blank ballots
     usual = (_unused(result, whole) - unused) * own // max(others, 1)
     for at, who in enumerate(() if pile.seen or result.contest.seats < 2 else pile.count.candidates):

@@ -31,8 +31,9 @@ def deciding_spellings(contest: Part) -> Iterator[Message]:
     counted = (who for who in (*contest["candidates"], *contest["write_ins"]) if who.get("approve"))
     people = sorted(counted, key=lambda who: -who["approve"])
     votes, written = {who["name"]: who["approve"] for who in people}, {who["name"] for who in contest["write_ins"]}
-    standing = {who["name"]: who["approve"] for who in people if who.get("eligible") is not False}
     bar = contest.get("places") or contest["seats"], contest["majority"]["need"] or 1
+    eligible = [who for who in people if who.get("eligible") is not False]
+    standing = {who["name"]: who["approve"] for who in eligible[: _MOST_PEOPLE + bar[0]]}  # the rest keep nobody out
     unopposed = (who["name"] for who in people[:_MOST_PEOPLE] if who["name"] in written or not who.get("oppose"))
     for one, other in product(unopposed, [*votes][:_MOST_PEOPLE]):
         few, more = votes[one], votes[other]

@@ -13,7 +13,7 @@ from tally.domain.regex import regex
 from tally.sheets.set_phrases import counts_people, signs_or_closes
 
 _NUMBER = r"[\d〇零一二两三四五六七八九十百千壹贰叁肆伍陆柒捌玖拾]+"
-_SUM = r"(合计|小计|总计|共计|累计|总数|总和|汇总|总共)"
+_SUM = r"(合计|小计|总计|共计|累计|总数|总和|汇总|总共|一共|求和|计数)"
 _OF = r"(本页|本表|本组|本团|以上|全部|全体|全场|各组|各团|第.{1,3}[页组团]|.{1,8}(组|团|支部))"
 _TOTAL = regex(
     rf"{_OF}?{_SUM}得?票?(数|张数|票数|人数|名额)?:?(共?{_NUMBER}[人名位张票页行个]?)?"
@@ -21,6 +21,8 @@ _TOTAL = regex(
     rf"|总?人数:?({_NUMBER}[人名位]?)?|(sub|grand)?total|sum"
     rf"|其中:?(女性?|妇女|[男女](同志|干部|代表)|男性|少数民族):?({_NUMBER}[人名]?)?"
 )
+_UNIT = regex(r"(?<=.)[(\[【/](单位:)?[人名位张票个][)\]】]?$")
+_NOTE = regex(r"(?<=.)\([^()]*\):?$")
 WORK = (
     "制表|填表|填报|填写|录入|复核|核对|校对|审核|审定|审签|总计票|计票|总监票|监票|唱票|记票|经办|统计|登记|汇总"
     "|负责|联系|联络|报送|呈报|签发|承办|上报|审批|经手|见证|证明|接收|移交|保管|拟稿|起草"
@@ -31,7 +33,8 @@ _REMARK = regex(
     r"|[^:]{1,12}签[字名章]\)?:|[^:\d]{0,8}(监督员|指导员|执行主席|主持人):|全票(当选|通过)\W?$|"
     r"经(复核|核对|审核|清点).{0,20}(?<![不未])(一致|无误|属实)\W*$"
     rf"|(本页|本表|全部)?共{_NUMBER}[张票页行]|第{_NUMBER}页|page\d|[-—–]\d{{1,3}}[-—–]$"
-    r"|\W*(此页|本页|本表)?(以下|下面|下方|其余|余下|此行)均?为?(空白|无正文|无内容|空|无)\W*$|\W*(此页|本页)(空白|无正文)\W*$"
+    r"|\W*(此页|本页|本表)?(以下|下面|下方|其余|余下|此行)均?为?(空[白格栏行]?|留[空白]|无正文|无内容|无)\W*$"
+    r"|\W*(此页|本页)(空白|无正文)\W*$|(记录|批准|主持|审阅|编制|整理|打印|核定|检查|抄写|誊写)[人员]:?$"
     rf"|\((单位|加盖)?({_LABEL})\)$|联系(电话|方式)|平均年龄"
     rf"|(以上|上述)?(数据|内容|情况|录入)?[经已]?(({WORK})(无误|一致|完毕)|真实准确|准确无误|属实)。?$|.{{0,12}}(秘书处|办公室)制$"
     r"|(\d\d)?_*年_*月_*日$|(另选他?人:?(无|没有)|(无|没有)(另选他?人|废票|无效票))。?$"
@@ -88,7 +91,7 @@ def is_total(text: str) -> bool:
     """
     if len(text) > LONGEST or text.isdecimal():
         return False
-    return _TOTAL.fullmatch(_plain(text).rstrip(":")) is not None
+    return _TOTAL.fullmatch(_UNIT.sub("", _plain(text).rstrip(":"))) is not None
 
 
 @lru_cache(maxsize=4096)
@@ -110,7 +113,9 @@ def is_remark(text: str) -> bool:
 
 def says_how_many(text: str) -> bool:
     """Whether a text in a list of people is their total, in whatever words: 候选人总数, 以上候选人共9名."""
-    return is_total(text) or (3 < len(text) <= LONGEST and counts_people(_plain(text)))
+    if is_total(text):
+        return True
+    return 3 < len(text) <= LONGEST and (counts_people(plain := _plain(text)) or is_total(_NOTE.sub("", plain)))
 
 
 def is_result(text: str) -> bool:

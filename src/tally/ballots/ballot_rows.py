@@ -15,7 +15,7 @@ from tally.ballots.headings import (
 )
 from tally.ballots.next_table import above_next_table
 from tally.ballots.remarks import says_blank
-from tally.ballots.suspicion import each
+from tally.ballots.suspicion import LISTED_AT_MOST, each
 from tally.ballots.written_cells import (
     Flags,
     Rows,
@@ -146,10 +146,11 @@ def _abstains_in_codes(grid: Grid, headings: Headings, rows: Rows) -> Flags:
 
 def blank_between(grid: Grid, column: int, rows: Sequence[int], *, all_approved: bool = False) -> list[Problem]:
     """Say which rows between ballots have a 票号 and nothing else (T684, a warning): they count as blank ballots, or
-    where an empty cell approves as ballots with too many choices."""
+    where an empty cell approves as ballots with too many choices. T516 (a remark) has all their numbers."""
     if not rows:
         return []
-    numbers = in_short([grid.text(row, column).strip() for row in rows])
+    typed = [grid.text(row, column).strip() for row in rows]
+    numbers, every = in_short(typed), in_short(typed, LISTED_AT_MOST)
     found = say("有{count}行只有票号，没有录入任何符号，按空白票计：票号{numbers}", count=len(rows), numbers=numbers)
     if all_approved:
         found = say(
@@ -158,7 +159,8 @@ def blank_between(grid: Grid, column: int, rows: Sequence[int], *, all_approved:
             numbers=numbers,
         )
     remedy = say("对照选票：漏录的补录；确是空白票的，备注写“空白票”")
-    return [warning("T684", grid.place(rows[0], column), found, remedy)]
+    said = warning("T684", grid.place(rows[0], column), found, remedy)
+    return [said] if every == numbers else [said, info("T516", said.place, say("全部票号：{numbers}", numbers=every))]
 
 
 def _said_instead(grid: Grid, row: int, column: int) -> Problem:

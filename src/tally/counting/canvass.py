@@ -10,7 +10,7 @@ from tally.counting.decide import could_change, decide, void
 from tally.counting.entered import Entered
 from tally.counting.identities import identity_problems
 from tally.counting.kernel import count
-from tally.counting.missing import lacking_alike, number_problem, said_above
+from tally.counting.missing import further_numbers, lacking_alike, number_problem, said_above
 from tally.counting.seemingly_missing import skipped_numbers
 from tally.counting.seen_numbers import Numbers
 from tally.counting.slips.exchanged import exchange_problems
@@ -204,7 +204,8 @@ def _contest_result(
     entered = [Entered(pile.name, pile.count.ballots, pile.numbers, (*pile.teams,)) for pile in piles]
     missing = number_problem(election, contest, entered, unused, others)
     if missing is not None:
-        return result, [*(one for one in problems if one.code != "T413"), missing]  # rows make no vote void
+        others_too = (one for one in problems if one.code != "T413")  # rows make no vote void
+        return result, [*others_too, missing, *further_numbers(election, contest, entered, missing)]
     problems += skipped_numbers(election, contest, entered)
     problems += identity_problems(total, contest.seats, collected, [candidate.name for candidate in contest.candidates])
     standings = ranked_people(election, contest, total)

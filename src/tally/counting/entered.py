@@ -14,6 +14,7 @@ from tally.domain.message import Message
 from tally.domain.pile_name import pile_called
 
 SHOWN_AT_MOST = 20
+_MORE = 9  # numbers in a gap, beyond as many as ballots lack
 
 
 @frozen
@@ -30,14 +31,14 @@ def numbers_lacking(
     election: Election, piles: Sequence[Entered], lacking: int, *, to_the_end: bool = False, office: str = ""
 ) -> list[str]:
     """Return the 票号 that are not there, of each pile alone where each is numbered from one. Given their `office`,
-    the last of each pile says which that is."""
+    the last of each pile says which that is. Where they are sought `to_the_end`, it is known that some lack."""
     groups = _by_numbering(election, piles)
     through = to_the_end and len(groups) == 1 and not without_a_number(election, piles)
     return [
         f"{gap}（{pile_called(group[0].name, office)}）" if named and nth == len(own) else gap
         for group in groups
         for named in [office and len(groups) > 1 == len(group)]
-        for own in [gaps([pile.numbers for pile in group], lacking, to_the_end=through)]
+        for own in [gaps([pile.numbers for pile in group], lacking, to_the_end=through, more=_MORE * to_the_end)]
         for nth, gap in enumerate(own, 1)
     ]
 

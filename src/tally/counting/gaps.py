@@ -18,11 +18,12 @@ _HUNDRED = 100
 _Runs = dict[str, list[tuple[int, int]]]  # first numbers and stops, by what stands before them
 
 
-def gaps(parts: Iterable[Numbers], lacking: int, *, to_the_end: bool = False) -> list[str]:
+def gaps(parts: Iterable[Numbers], lacking: int, *, to_the_end: bool = False, more: int = 0) -> list[str]:
     """Return the 票号 that are not there though others before and behind them are, or that a numbering from 1
     has; with `to_the_end` also those that follow, where nothing else lacks.
 
-    Stretches longer than the ballots `lacking` are nobody's: teams number from 101 and from 201.
+    Stretches longer than the ballots `lacking` are nobody's: teams number from 101 and from 201. A few `more`
+    are told where no team would begin behind them: then some ballots have numbers beyond the last, or are there twice.
 
     >>> import numpy as np
     >>> gaps([Numbers.of(np.array([2, 3, 5, 101, 103, 104]))], 3)
@@ -37,6 +38,8 @@ def gaps(parts: Iterable[Numbers], lacking: int, *, to_the_end: bool = False) ->
     ['DW-001', 'DW-004']
     >>> gaps([Numbers.of(np.array([1, 3, 5]), ["*2", "*4"])], 1)
     []
+    >>> [gaps([Numbers.of(np.array([1, 2, last]))], 2, more=9) for last in (6, 11)]
+    [['3', '4', '5'], []]
     """
     runs, widths = _by_prefix(parts)
     between: list[tuple[str, range]] = []
@@ -53,7 +56,7 @@ def gaps(parts: Iterable[Numbers], lacking: int, *, to_the_end: bool = False) ->
     for prefix, whole in between:
         first = whole[-(whole[-1] % _HUNDRED) :]  # 201 and 202, where a team begins at 203
         gap = first if len(whole) > lacking and whole.start > 1 and len(first) <= MOST_IN_A_ROW else whole
-        if len(gap) <= lacking:
+        if len(gap) <= lacking + more * (gap.start > 1 and gap.stop % 10 != 1):
             form = f"0{widths.get(prefix, 1)}"
             stretch = f"{prefix}{gap[0]:{form}}–{gap[-1]:{form}}"
             found += [stretch] if len(gap) > MOST_IN_A_ROW else [f"{prefix}{at:{form}}" for at in gap]

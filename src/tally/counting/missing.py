@@ -15,6 +15,7 @@ from pathlib import PurePosixPath
 
 from tally.ballots.notes.unused_text import Unused
 from tally.ballots.paths import ballot_files_beside
+from tally.ballots.suspicion import LISTED_AT_MOST
 from tally.ballots.versions import called
 from tally.counting.entered import SHOWN_AT_MOST, Entered, first_few, numbers_lacking, without_a_number
 from tally.counting.series import (
@@ -29,7 +30,7 @@ from tally.counting.series import (
 )
 from tally.domain.election import Contest, Election
 from tally.domain.message import NOTHING, Message, say
-from tally.domain.problem import Problem, error, place
+from tally.domain.problem import Problem, error, info, place
 from tally.rules.meeting import voted
 
 _FIGURES = str.maketrans("①②③④⑤⑥⑦⑧⑨１２３４５６７８９０", "1234567891234567890")
@@ -72,7 +73,7 @@ def number_problem(
             remedy = say("{remedy}；各种选票收回的张数不同的，分开写：--collected 职务=张数", remedy=remedy)
         return not_as_collected(contest, entered, contest.collected, where, remedy)
     took_part, _ = voted(replace(contest, issued=None), election.attendance)
-    wanted = took_part if contest.issued is None else contest.issued
+    wanted = _wanted(election, contest)
     if entered == wanted <= took_part:
         return None
     gap = abs(wanted - entered)
@@ -98,6 +99,21 @@ def number_problem(
         id=contest.id,
     )
     return error("T507", where, found, remedy, "I1")
+
+
+def further_numbers(election: Election, contest: Contest, piles: Sequence[Entered], refusal: Problem) -> list[Problem]:
+    """Return all 票号 that are not there (T516, a remark), where a `refusal` of `number_problem` has room for some."""
+    lacking = _wanted(election, contest) - sum(pile.ballots for pile in piles)
+    numbers = numbers_lacking(election, piles, lacking, to_the_end=True, office=contest.office) if lacking > 0 else []
+    if not numbers[SHOWN_AT_MOST:]:
+        return []
+    return [info("T516", refusal.place, say("全部票号：{numbers}", numbers=tuple(numbers[:LISTED_AT_MOST])))]
+
+
+def _wanted(election: Election, contest: Contest) -> int:
+    """Return how many ballots there should be: as collected, else as issued, else as people took part."""
+    took_part, _ = voted(replace(contest, issued=None), election.attendance)
+    return next(number for number in (contest.collected, contest.issued, took_part) if number is not None)
 
 
 def lacking_alike(problems: Sequence[Problem]) -> list[Problem]:

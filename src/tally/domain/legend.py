@@ -58,8 +58,8 @@ WORDS: Mapping[str, Mark] = {
     "弃权": Mark.ABSTAIN,
 }
 # A tick box shows TRUE, and is stored as true, True or TRUE by whichever program saved it.
-_TRUTH_VALUES = {one: ways for ways in (("true", "True", "TRUE"), ("false", "False", "FALSE")) for one in ways}
-EMPTY_BOXES = frozenset({*_TRUTH_VALUES["false"], "□"})
+TRUTH_VALUES = {one: ways for ways in (("true", "True", "TRUE"), ("false", "False", "FALSE")) for one in ways}
+EMPTY_BOXES = frozenset({*TRUTH_VALUES["false"], "□"})
 UNTICKED = EMPTY_BOXES | {"0", "否", "未选"}
 LONGEST_MARK = 64  # characters; nobody draws more signs in one space
 DITTO = frozenset(
@@ -101,7 +101,7 @@ class Legend:
     @property
     def own_signs(self) -> dict[str, str]:
         """Return `typed` with TRUE and FALSE in all their spellings; one that is told by itself keeps its meaning."""
-        spelt = {way: sign for own, sign in self.typed for way in _TRUTH_VALUES.get(own, ())}
+        spelt = {way: sign for own, sign in self.typed for way in TRUTH_VALUES.get(own, ())}
         return spelt | dict(self.typed)
 
     @property

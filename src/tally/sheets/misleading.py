@@ -59,6 +59,9 @@ class Sheet(Protocol):
         """Return where the cell, or a whole row, stands for the user."""
 
 
+_CELLS = 1000  # with comments, that are listed
+
+
 def misleading(
     sheet: Sheet, flaws: FlawsByCell, rows: Collection[int], columns: Collection[int], heading: int | None = None
 ) -> list[Problem]:
@@ -97,6 +100,9 @@ def noted(sheet: Sheet) -> list[Problem]:
         remedy = say("批注若说到这张票怎样算，写进备注或整票无效一列")
         problems.append(warning("T807", sheet.place(*cells[0][0]), found, remedy))
         problems += (info("T807", sheet.place(*cells[0][0]), say("还写着{note}", note=note)) for note in rest[:_LISTED])
+        if len(cells) > len(notes):  # a comment that stands in many cells is quoted once
+            every = tuple(_cell(sheet, at) for at, _ in cells[:_CELLS])
+            problems.append(info("T807", sheet.place(*cells[0][0]), say("有批注的格：{cells}", cells=every)))
     if sheet.shapes:
         shapes = sorted(sheet.shapes.items(), key=lambda shape: (not shape[1], shape))[:_NAMED]  # words say most
         first = tuple(_cell(sheet, at) + (f"“{quoted(text)}”" if text else "") for at, text in shapes)

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from json import dumps
 
-from tally.domain.legend import fold
+from tally.domain.legend import TRUTH_VALUES, fold
 from tally.domain.message import NOTHING, say
 from tally.domain.problem import Problem
 
@@ -21,9 +21,14 @@ def with_one_typed_line(problems: Sequence[Problem]) -> list[Problem]:
     habits = {at: one for at, one in typed.items() if "rather" not in one.remedy.values} or typed
     fullest = max((one.remedy for one in habits.values()), key=lambda remedy: len(str(remedy)), default=NOTHING)
     said, stray = str(fullest), say("先照选票改正这几格：为别的表写的 typed 对它们也有效，意思却未必相同")
-    covered = {at: fullest if at in habits else stray for at, one in typed.items() if f"{_key(one)} =" in said}
+    covered = {
+        at: fullest if at in habits else stray
+        for at, one in typed.items()
+        if any(f"{key} =" in said for key in _keys(one))
+    }
     return [replace(one, remedy=covered[at]) if at in covered else one for at, one in enumerate(problems)]
 
 
-def _key(unread: Problem) -> str:
-    return dumps(fold(str(unread.found.values["text"])), ensure_ascii=False)
+def _keys(unread: Problem) -> list[str]:
+    sign = fold(str(unread.found.values["text"]))
+    return [dumps(way, ensure_ascii=False) for way in TRUTH_VALUES.get(sign, (sign,))]

@@ -30,7 +30,7 @@ def ranked_figures(result: ContestResult) -> Iterator[Message]:
         borne_out = others and _ahead([pile], result) == _ahead(others, result)
         if not borne_out and _by_strokes([people[who].name for who in pile.lines]):
             yield say(
-                "对一下签了字的计票单：{pile} 的票数正好按多少排，姓名却像是按姓氏笔画排的。"
+                "对一下签了字的计票单：{pile} 的票数正好按多少排，姓名（最前面的几名不算）却像是按姓氏笔画排的。"
                 "要是只排了其中一半，票数就安错了人。",
                 pile=pile.name,
             )

@@ -81,6 +81,8 @@ def test_truth_values_of_two_programs_are_one_cause(tmp_path: Path) -> None:
         "以下空格",
         "以下留空",
         "记录人",
+        "核准人",
+        "制单人",
         "批准人：",
     ],
 )

@@ -30,6 +30,11 @@ def listed(folder: Path, rows: Sequence[Sequence[object]]) -> Run:
         ((5, "库尔班", "男"), ["T260"]),
         (("", "白露", ""), ["T278"]),
         ((5, "白　露", ""), ["T278"]),
+        (("", "白露", "女", "党委书记"), ["T260"]),
+        (("第一组", "白露", "女", "东村党支部"), ["T260"]),
+        (("应到", 40, "男", 30, "女", 10), []),
+        (("代表团", "东片", "少数民族", 3), []),
+        (("示例", "张三", "男"), []),
         (("", "柳溪镇", ""), []),
         (("", "花名册", ""), []),
         (("填表人：", "白露", ""), []),
@@ -61,10 +66,22 @@ def test_who_has_left(remark: str, asked: bool, tmp_path: Path) -> None:
     assert codes(run) == ["T279"] * asked
 
 
+def test_who_was_replaced_and_is_still_listed(tmp_path: Path) -> None:
+    run = listed(tmp_path, [("姓名", "备注"), *((name, "接替已退出的王小满" * (name == "马立春")) for name in PEOPLE)])
+    assert (codes(run), 'withdrawn = ["王小满"]' in run.err) == (["T279"], True)
+
+
 @pytest.mark.parametrize("heading", ["单位及职务", "工作单位"])
 @pytest.mark.parametrize(
     ("post", "asked"),
-    [("东村委员（预备）", True), ("东村村民(非党)", True), ("副镇长，党外人士", True), ("民兵连长（预备役）", False)],
+    [
+        ("东村委员（预备）", True),
+        ("东村村民(非党)", True),
+        ("副镇长，党外人士", True),
+        ("东村委员\u3000预备", True),
+        ("民兵连长（预备役）", False),
+        ("委员，负责党员、团员、妇女工作", False),
+    ],
 )
 def test_a_standing_added_to_a_post(heading: str, post: str, asked: bool, tmp_path: Path) -> None:
     folder = a_folder(tmp_path, names=PEOPLE, present=5)

@@ -20,7 +20,7 @@ SURE = regex(  # in whatever list they stand; the other words are in many a life
 )
 _PERHAPS = regex("开除|立案|转出|调离|受.{0,6}处分|处分(人员|名单)")
 _ASIDE = regex(  # what people add to a post, cut short
-    r"[(（\[【，,、;；/ ]\s*(预备|待转正|非党|党外|非中共|无党派|(?:共青)?团员|群众|列席)"
+    r"[(（\[【，,、;；/\s:：—-]\s*(预备|待转正|非党|党外|非中共|无党派|(?:共青)?团员|群众|列席)"
     r"(?:党员|人士|干部)?\s*(?:[)）\]】，,、;；/]|$)"
 )
 _DENIED = regex(  # before such words; 因非法集资被 and 未缴党费被 deny nothing
@@ -58,7 +58,8 @@ def surely_bars(text: str) -> str:
     >>> [surely_bars(text) for text in ("东村委员（预备）", "副镇长，党外", "民兵连长（预备役）", "党外干部科科长")]
     ['预备', '党外', '', '']
     """
-    if len(text) <= LONGEST and (aside := _ASIDE.search(text)) and not _OVER.search(text.rstrip("）) ")):
+    aside = _ASIDE.search(text) if len(text) <= LONGEST and not _OVER.search(text.rstrip("）) ")) else None
+    if aside and not (aside[0][0] == "、" and _is_undone(text[: aside.start()])):  # 负责党员、团员 is a task
         return aside[1]
     words = bar(text) if len(text) <= SHORT and not _OVER.search(text) else ""
     return words if SURE.search(words) or text.strip().removeprefix(words) in ("", "代表", "人员") else ""

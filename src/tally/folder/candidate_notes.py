@@ -160,11 +160,13 @@ def doubting_notes(table: Table, rows: Sequence[Row], candidates: Sequence[Candi
     odd = dict(_odd_ones(table, rows, standing)) if rows else {}
     common = Counter(text.strip() for row in rows for text in {*table.rows[row.number]})
     aside = [*side_notes(table, rows, denies)]
+    replaced = [said[0] for text in common if (said := _IN_PLACE_OF.match(text)) and denies(said[0])]
     for row, who in zip(rows, candidates, strict=True):
         taken = {*row.columns.values(), *(one.column for one in aside if row.number in one.rows)}
         unread = {at: text.strip() for at, text in enumerate(table.rows[row.number]) if at not in taken}
         own = [*(table.text(row.number, at) for at in row.columns.values()), *unread.values()]
         named = [text for _, text in around[:100] if who.name in text and not _SIGNED.match(text)]
+        gone = min((said for said in replaced if who.name in said), default="")
         named += (one.words for one in aside if one.of is row)
         remarks = [who.remark, *named, *(text for at, text in unread.items() if at in states or at not in headed)]
         remarks += (text for text in unread.values() if _FAILS.fullmatch(text))
@@ -179,7 +181,7 @@ def doubting_notes(table: Table, rows: Sequence[Row], candidates: Sequence[Candi
         rare = (text for text in remarks if text and common[text] <= max(len(rows) // 2, 1))
         unknown = (text for text in rare if puts_in_doubt(text))
         leaves = next(filter(_LEAVES.search, filter(None, (*remarks, *others))), "")
-        yield leaves or next(unknown, "") or _in_brackets(row, who) or odd.get(row.number, "")
+        yield leaves or gone or next(unknown, "") or _in_brackets(row, who) or odd.get(row.number, "")
 
 
 def somebody_left(table: Table, candidates: Sequence[Candidate]) -> str:

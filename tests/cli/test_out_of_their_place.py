@@ -97,13 +97,26 @@ def test_a_standing_added_to_a_post(heading: str, post: str, asked: bool, tmp_pa
 
 @pytest.mark.parametrize(
     ("sizes", "asked"),
-    [([*accumulate([26, 9, 4, 3])], True), ([*accumulate([4, 26, 9, 2])], True), ([2, 5, 9, 26], False)],
+    [
+        ([*accumulate([26, 9, 4, 3])], True),
+        ([*accumulate([4, 26, 9, 2])], True),
+        ([2, 5, 9, 26], False),
+        ([1, 5, 14, 18], False),
+    ],
 )
 def test_running_totals_for_heaps(sizes: list[int], asked: bool, tmp_path: Path) -> None:
     rows = ([*("○×"[at == out] for at in range(4)), size] for out, size in enumerate(sizes))
     a_workbook(tmp_path / "票.xlsx", {"党委委员": [[*PEOPLE, "张数"], *rows]})
     run = tally("count", "票.xlsx", "--seats", 3, cwd=tmp_path)
     assert (f"那样共{sizes[-1]}张，现在计作{sum(sizes)}张" in run.err) == asked
+
+
+def test_running_totals_hide_no_other_doubt(tmp_path: Path) -> None:
+    rows = (
+        [*("○×"[at == out] for at in range(4)), size] for out, size in zip((0, 1, 2, 2), (5, 9, 16, 17), strict=True)
+    )
+    a_workbook(tmp_path / "票.xlsx", {"党委委员": [[*PEOPLE, "张数"], *rows]})
+    assert {*codes(tally("count", "票.xlsx", "--seats", 3, cwd=tmp_path))} >= {"T857", "T883"}
 
 
 @pytest.mark.parametrize("exchanged", ["10", "01", "110", "1100"])

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from building import HEADER, TEN, a_folder, a_whole_folder, a_workbook
+from building import HEADER, TEN, a_folder, a_whole_folder, a_workbook, edit_settings
 from cli.test_one_way_on import codes
 from office import needs_office, saved_as
 from running import tally
@@ -47,6 +47,14 @@ def test_boxes_in_every_column(on: object, off: object, told: tuple[str, str], u
     assert approvals(folder, "票.xlsx") == approvals(a_whole_folder(tmp_path / "signs"), "ballots.xlsx")
     assert recounted(folder)
     assert tally("verify", cwd=folder).status == 0
+
+
+@pytest.mark.parametrize("told", ["true", "TRUE"])
+def test_ticks_that_are_said_to_abstain(told: str, tmp_path: Path) -> None:
+    a_folder(tmp_path, extra=f'[input]\ntyped = {{ "{told}" = "○", "FALSE" = "×" }}')
+    edit_settings(tmp_path, ('"L1"', '"L2"'))
+    a_workbook(tmp_path / "票.xlsx", {"党委委员": boxes()})
+    assert "T510" in codes(tally("count", "票.xlsx", cwd=tmp_path))
 
 
 @needs_office

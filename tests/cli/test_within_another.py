@@ -48,6 +48,25 @@ def test_a_team_that_typed_on_in_anothers_file_and_sorted(merged: bool, tmp_path
     assert "T322" not in codes(honest)
 
 
+def test_the_same_in_one_sheet_with_a_column_for_the_team(tmp_path: Path) -> None:
+    first = box(80, 1, crosses=3)
+    teams = {"一组": first, "二组": sorted(first + box(60, 2, crosses=3))}
+    rows = [(team, *marks) for team, own in teams.items() for marks in own]
+    a_workbook(tmp_path / "票.xlsx", {"党委委员": [("组别", *NINE), *rows]})
+    run = tally("count", "票.xlsx", cwd=a_folder(tmp_path, names=NINE, seats=7, present=220))
+    assert (run.status, "的80张票，这里也都有" in run.err) == (1, True)
+    line = run.err[run.err.index("distinct = ") :].partition("\n")[0]
+    a_folder(tmp_path, names=NINE, seats=7, present=220, extra=f"[input]\n{line}")
+    assert "T322" not in codes(tally("count", "票.xlsx", cwd=tmp_path))
+
+
+def test_heaps_that_were_each_halved_are_not_refused(tmp_path: Path) -> None:
+    first = box(80, 1, crosses=3)
+    piles = {"一组": sorted(first), "二组": sorted(first + box(60, 2, crosses=3))}
+    run = counted(tmp_path, piles)
+    assert (run.status, "T322" in codes(run)) == (3, True)
+
+
 def test_all_ballots_once_more_in_another_order(tmp_path: Path) -> None:
     piles = {"一组": box(40, 1), "二组": box(40, 2), "全部": Random(1).sample(box(40, 1) + box(40, 2), 80)}
     run = counted(tmp_path / "a", piles)
@@ -75,14 +94,16 @@ def test_honest_piles_are_never_refused() -> None:
 
 
 @pytest.mark.parametrize("left", [True, False])
-@pytest.mark.parametrize(("slid", "asked"), [((20, 21, 22, 23), True), ((3, 20, 31, 52), False)])
+@pytest.mark.parametrize(
+    ("slid", "asked"), [((20, 21, 22, 23), True), ((3, 20, 31, 52), False), ((56, 57, 58, 59), False)]
+)
 def test_rows_of_both_committees_one_column_off(left: bool, slid: tuple[int, ...], asked: bool, tmp_path: Path) -> None:
     marks = [one + other for one, other in zip(box(60, 1), box(60, 2, 3, 1), strict=True)]
     typed = [(f"{one[1:]}_" if left else f"_{one[:-1]}") if at in slid else one for at, one in enumerate(marks)]
     offices = ("", *["党委委员"] * 9, *["纪委委员"] * 3)
     a_workbook(tmp_path / "票.xlsx", {"选票": [offices, *ballot_rows(typed, ("票号", *NINE, *THREE))]})
     run = tally("count", "票.xlsx", "--seats", "7,2", cwd=tmp_path)
-    assert (run.status != 1, "第23—26行一连在这一格没有符号" in run.err) == (True, asked)
+    assert (run.status != 1, "一连在这一格没有符号" in run.err) == (True, asked)
 
 
 @pytest.mark.parametrize(("again", "asked"), [(8, True), (3, False)])

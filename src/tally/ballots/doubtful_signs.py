@@ -49,7 +49,7 @@ def doubtful_signs(
         elif own == "0" != drawn != "○" and len(both[0]) and "○" in legend.approve and len(circles := cells(("○",))):
             problems += _nought_for_a_circle(grid, int(np.count_nonzero(both[0].any(axis=0) & circles.any(axis=0))))
         elif own == "0" != drawn != "○" and len(both[0]) and "○" in legend.approve:
-            ones = cells([sign for sign, means in legend.typed if means == "○"])
+            ones = cells([sign for sign, means in legend.own_signs.items() if means == "○"])
             problems += _noughts_and_crosses(
                 grid, rows, both[0], cells(legend.oppose), ones, same=drawn in legend.oppose
             )
@@ -63,7 +63,7 @@ def doubtful_signs(
     if "○" in legend.approve and legend.oppose and not (problems or grid.coded) and len(words := cells(("赞成",))):
         problems += _circles_among_words(grid, words, cells(("○",)))
     ink = tuple(sign for sign in legend.abstain if sign)
-    abstaining = cells((*ink, *(own for own, drawn in legend.typed if drawn in ink)))
+    abstaining = cells((*ink, *(own for own, drawn in legend.own_signs.items() if drawn in ink)))
     inks = np.asarray(abstaining.sum(axis=0))
     mostly = 2 * inks > max(len(columns), 2)
     if count := often(mostly) or int(np.count_nonzero(mostly & (inks == seats))):  # a full ballot tells by itself

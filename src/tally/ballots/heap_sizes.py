@@ -21,7 +21,7 @@ from tally.sheets.grid import Grid
 MOSTLY = 4  # rows that follow a rule, for each one that does not
 SORTED, MOST_KINDS = 5, 4096  # rows of a kind each that show ballots to be sorted; the most that are looked at
 _SELDOM = 10  # rows for each ballot that stands in a heap
-_RISING = 4  # heaps
+_RISING = 4  # heaps, and ballots of the first
 
 
 def doubted_sizes(
@@ -29,15 +29,8 @@ def doubted_sizes(
 ) -> list[Problem]:
     """Warn of the `times` for which `rows` stand, some of them for several ballots (T857), and of a heap that stands
     twice (T883): in the sheet, or in one of the `teams` that its rows name."""
-    if _are_added_up(times):
-        found = say(
-            "张数一行比一行多，像是累计数：那样共{last}张，现在计作{count}张",
-            last=int(times[-1]),
-            count=int(times.sum()),
-        )
-        remedy = say("是累计数的，改填每一摞自己的张数；确是从少到多排的，不用改")
-        return [warning("T857", grid.place(int(rows[0]), column), found, remedy)]
     return [
+        *_added_up(grid, column, rows, times),
         *(_against_numbers(grid, column, rows, batch.numbers, times) if batch.numbers else ()),
         *_odd_heaps(grid, column, rows, times),
         *_forgotten(grid, column, rows, times),
@@ -46,15 +39,23 @@ def doubted_sizes(
     ]
 
 
+def _added_up(grid: Grid, column: int, rows: Rows, times: Rows) -> Iterator[Problem]:
+    if _are_added_up(times):
+        figures = {"last": int(times[-1]), "count": int(times.sum())}
+        found = say("张数一行比一行多，像是累计数：那样共{last}张，现在计作{count}张", **figures)
+        remedy = say("是累计数的，改填每一摞自己的张数；确是从少到多排的，不用改")
+        yield warning("T857", grid.place(int(rows[0]), column), found, remedy)
+
+
 def _are_added_up(times: Rows) -> bool:
     """Whether each figure is greater than the one before. Heaps laid out from the smallest up are so too; but they
-    begin with a single ballot or two, and end with a leap to the commonest kind.
+    begin with very few ballots, and end with a leap to the commonest kind.
 
     >>> [_are_added_up(np.array(times)) for times in ([26, 35, 39, 40], [1, 2, 4, 9, 24], [9, 31, 34, 36, 37])]
     [True, False, True]
     """
     steps = np.diff(times)
-    if len(times) < _RISING or not (steps > 0).all():
+    if len(times) < _RISING or times[0] < _RISING or not (steps > 0).all():
         return False
     return bool(steps[-1] < max(times[0], *steps[:-1].tolist()) and times.sum() > 2 * times[-1])
 

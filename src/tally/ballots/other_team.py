@@ -20,7 +20,9 @@ WITHIN = 10  # rows in which titles stand, and the first 组别
 ANOTHER_BOX = regex("流动|票箱|分会场|补投")
 _TYPE_THEM = say("这些票还没有录入的，接到录入表的末尾；已经录入的，不用改")
 _STRETCH = r"(?<![-\d])(\d{1,5})号?[-－—–~～至到](\d{1,5})(?![-\d日])号?"
-_TEAM = regex(r"第?([一二三四五六七八九十]|(?<!\d)\d{3}|\d{1,2})号?(?:计票|监票)?(?:小)?(组|代表团|票箱|箱|计票点)")
+_TEAM = regex(
+    r"第?([一二三四五六七八九十]|(?<!\d)\d{3}|\d{1,2})号?(?:计票|监票)?(?:小)?(组(?!织)|代表团|票箱|箱|计票点)"
+)
 
 
 def teams_named(text: str) -> set[tuple[int, str]]:

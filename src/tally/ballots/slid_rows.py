@@ -38,7 +38,8 @@ def slid_rows(sheet: Grid, piles: Sequence[Pile]) -> Iterator[Problem]:
     if _SELDOM * np.count_nonzero(empty) > empty.size:
         return
     for end, beside in ((-1, -2), (0, 1)):
-        if run := _beyond_chance((empty[end] & ~empty[beside]).tolist()):
+        run = _beyond_chance((empty[end] & ~empty[beside]).tolist())
+        if run and 0 < run[0] <= run[-1] < len(rows) - 1:  # odd ballots are laid on top, or underneath
             found = say(
                 "第{rows}行一连在这一格没有符号，不像巧合：要是整行错了一列，两种选票都录错了",
                 rows=in_short([str(sheet.row_number(int(rows[at]))) for at in run]),

@@ -38,10 +38,12 @@ def gaps(parts: Iterable[Numbers], lacking: int, *, to_the_end: bool = False, mo
     ['DW-001', 'DW-004']
     >>> gaps([Numbers.of(np.array([1, 3, 5]), ["*2", "*4"])], 1)
     []
-    >>> [gaps([Numbers.of(np.array([1, 2, last]))], 2, more=9) for last in (6, 11)]
-    [['3', '4', '5'], []]
+    >>> [gaps([Numbers.of(np.array([1, 2, last]))], 2, more=9) for last in (7, 6)]
+    [['3–6'], []]
     """
+    parts = [*parts]
     runs, widths = _by_prefix(parts)
+    firsts = {int(starts.min()) for starts, _ in (part.runs for part in parts) if len(starts)}
     between: list[tuple[str, range]] = []
     due = _first_due(runs)
     for prefix, held in runs.items():
@@ -56,7 +58,8 @@ def gaps(parts: Iterable[Numbers], lacking: int, *, to_the_end: bool = False, mo
     for prefix, whole in between:
         first = whole[-(whole[-1] % _HUNDRED) :]  # 201 and 202, where a team begins at 203
         gap = first if len(whole) > lacking and whole.start > 1 and len(first) <= MOST_IN_A_ROW else whole
-        if len(gap) <= lacking + more * (gap.start > 1 and gap.stop % 10 != 1):
+        begins = gap.start == 1 or gap.stop % 5 == 1 or gap.stop in firsts
+        if len(gap) <= lacking + (0 if begins else more):
             form = f"0{widths.get(prefix, 1)}"
             stretch = f"{prefix}{gap[0]:{form}}–{gap[-1]:{form}}"
             found += [stretch] if len(gap) > MOST_IN_A_ROW else [f"{prefix}{at:{form}}" for at in gap]

@@ -13,6 +13,7 @@ from math import comb
 
 import numpy as np
 
+from tally.counting.heaps import lie_together
 from tally.counting.patterns import Order
 from tally.counting.twice.even_deal import TEAMS
 from tally.counting.twice.thinned_copy import REFUSED, SAID
@@ -54,6 +55,8 @@ def contained_copies(piles: Sequence[Order], contests: int) -> Iterator[Containe
             without = once_in(map(both.__getitem__, held), held.total(), changed) if rarity >= SAID else 0
             if without >= _SAID_WITHOUT:
                 certain = rarity >= REFUSED and without >= _REFUSED_WITHOUT
+                # Heaps that were sorted first may each have been halved between the teams.
+                certain = certain and not all(lie_together(piles[one], 2) for one in (at, *sources))
                 found.append(Contained(at, sources, held.total() - changed, certain))
         yield from sorted(found, key=lambda one: not one.certain)[:1]
 

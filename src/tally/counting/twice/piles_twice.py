@@ -87,18 +87,21 @@ def _thinned(election: Election, piles: Piles) -> list[Problem]:
 
 
 def _contained(election: Election, piles: Piles) -> list[Problem]:
-    """Say which piles hold the ballots of others, once for each file or sheet whatever its contests."""
+    """Say which piles, or teams that a column names, hold the ballots of others; once whatever their contests."""
     problems: dict[str, Problem] = {}
-    for key, found in piles.items():
+    for key, whole in piles.items():
+        found = [team for pile in whole for team in (pile.teams if pile.teams[1:] else (pile,))]
         names = [_part_of(pile, election.contest(key)) for pile in found]
+        looked_at = [
+            is_distinct(election, pile.name) or is_distinct(election, names[at]) for at, pile in enumerate(found)
+        ]
         for one in contained_copies([pile.patterns.order for pile in found], len(piles)):
             name, sources = names[one.holder], tuple(names[at] for at in one.sources)
-            looked_at = (is_distinct(election, found[at].name) for at in one.sources)
-            if is_distinct(election, found[one.holder].name) or all(looked_at):
+            if looked_at[one.holder] or all(looked_at[at] for at in one.sources):
                 continue
             said = say("{piles} 的{count}张票，这里也都有画得相同的，不像巧合", piles=sources, count=one.alike)
             remedy = say(
-                "含着别的组的票的，只留自己的，或只计这一份；核对过，确是两摞票的，写 [input] distinct = [{distinct}]",
+                "含着那些票的，两处只留一处；核对过，确是两摞票的，写 [input] distinct = [{distinct}]",
                 distinct=with_distinct(election, name),
             )
             if one.certain or name not in problems:

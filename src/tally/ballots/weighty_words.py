@@ -16,6 +16,7 @@ _NOTHING_AMISS = regex("(无(?![效法])|没有|未发现|剩余)[^，,。；;]*
 _OF_THE_COUNT = regex("[更纠改订]正|勘误|退[出选]|(无效|废票|作废|存疑|另选|补录|取消|[更替]换)(?!.*(办法|须知|流程))")
 _CLAUSE = regex("[^，,。；; ]{1,50}")
 _LONGEST, _A_SPEECH = 200, 2000  # characters
+_BEGUN = 4  # characters by which a sentence is known again
 UNDOES = 2
 
 
@@ -40,7 +41,8 @@ def telling(text: str) -> str:
     """
     line = quoted(text)
     lost = (one for one in re.split("[。；;\n]", text[:_A_SPEECH]) if weight(one) == UNDOES and one not in line)
-    return line + quoted(next(lost, "")) if weight(line) < UNDOES else line
+    # Where the beginning takes something back itself, the sentence that it cuts short is not given again.
+    return line + quoted(next((one for one in lost if weight(line) < UNDOES or one[:_BEGUN] not in line), ""))
 
 
 def bears_on_the_count(name: str) -> bool:

@@ -27,7 +27,7 @@ def above_headings(table: Table, sheet: Rows) -> Iterator[Problem]:
     """Refuse rows above the headings that tell of a person as those below do (T260); warn of those that have no more
     than a likely name there (T278), which may be a place, or who made the list."""
     at = sheet.columns["name"]
-    listed = {normalise(row["name"]).key for row in sheet.rows}
+    listed = {normalise(row["name"]).key for row in sheet.rows if sheet.header}
     sure, likely = list[int](), list[int]()
     for number in range(sheet.header):
         name = normalise(table.text(number, at)).key
@@ -50,8 +50,8 @@ def above_headings(table: Table, sheet: Rows) -> Iterator[Problem]:
 
 def _tells_of_a_person(table: Table, sheet: Rows, column: int, text: str) -> bool:
     """Whether a cell has a sex, an ethnic group or a standing, as its column has below the headings."""
-    below = [table.text(row.number, column).strip() for row in sheet.rows] or [text]
-    return _OF_A_PERSON.fullmatch(text) is not None and any(map(_OF_A_PERSON.fullmatch, below))
+    below = (table.text(row.number, column).strip() for row in sheet.rows)
+    return _OF_A_PERSON.fullmatch(text) is not None and (not sheet.rows or any(map(_OF_A_PERSON.fullmatch, below)))
 
 
 def _is_a_label(text: str) -> bool:

@@ -37,7 +37,7 @@ def read_people(table: Table, columns: Sequence[Column]) -> Rows:
     """
     sheet = read_rows(table, columns)
     wrong = misnomers([row["name"] for row in sheet.rows])
-    problems = [*sheet.problems, *(above_headings(table, sheet) if sheet.header else ())]
+    problems = [*sheet.problems, *(above_headings(table, sheet) if "name" in sheet.columns else ())]
     if not table.visible:
         remedy = say("取消隐藏看一看；是不用的旧名单，删去它，换成现在的名单")
         problems.append(warning("T317", place(table.file, table.sheet), say("读入的名单在隐藏的工作表里"), remedy))

@@ -68,11 +68,8 @@ def once_in(heaps: Iterable[int], dealt: int, changed: int) -> int:
     >>> once_in([2, 2, 2, 2], 4, 0), once_in([2, 2, 2, 2], 4, 2), once_in([4, 2, 1], 2, 0)
     (4, 1, 1)
     """
-    ways, ballots = (
-        np.zeros((dealt + 1, changed + 1), dtype=object),
-        0,
-    )  # by those dealt, and those without a like
-    ways[0, 0] = 1
+    ways = np.zeros((dealt + 1, changed + 1), dtype=object)  # by the ballots dealt, and those without a like
+    ways[0, 0], ballots = 1, 0
     for heap in heaps:
         before, ways, ballots = ways, np.zeros_like(ways), ballots + heap
         for here in range(min(dealt, heap, (heap + changed) // 2) + 1):

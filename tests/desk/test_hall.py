@@ -34,6 +34,9 @@ CUT_OFF = """() => [...document.querySelectorAll("body, body *")].filter((one) =
   const { left, top, right, bottom, width } = one.getBoundingClientRect();
   return width && (left < -1 || top < -1 || right > innerWidth + 1 || bottom > innerHeight + 1);
 }).map((one) => one.outerHTML.slice(0, 80))"""
+# Found and measured in one step: the screen is drawn anew at any moment, and what it has dropped has no size.
+LETTERS = """() => [...document.querySelectorAll(".name span")]
+  .map((one) => parseFloat(getComputedStyle(one).fontSize))"""
 
 
 @pytest.mark.parametrize("people", [9, 11, 15])
@@ -41,17 +44,17 @@ def test_every_name_is_shown_whole(page: Any, start: Callable[..., Started], tmp
     names = [f"{'欧阳' if at == 2 else '周'}{name}" for at, name in enumerate(SOLAR[:people])]
     seats = people * 4 // 5
     desk = a_desk(tmp_path, *["○" * seats + "×" * (people - seats)] * 10, names=names, seats=seats, method=PUBLIC)
+    page.clock.set_fixed_time("2026-11-20T10:00:00")  # else pages also turn by themselves
     page.goto(start(desk.folder).addresses["hall"])
     for width, height in ((1920, 1080), (1280, 720)):
         page.set_viewport_size({"width": width, "height": height})
         seen: list[str] = []
         while len(seen) < people:
             page.locator(f".name:has-text('{names[len(seen)]}')").wait_for()
-            shown = [name.strip() for name in page.locator(".name").all_inner_texts()]
+            shown = page.evaluate("[...document.querySelectorAll('.name')].map((one) => one.innerText.trim())")
             assert len(shown) > 1
             assert page.evaluate(CUT_OFF) == []
-            letters = page.locator(".name span").first.evaluate("one => parseFloat(getComputedStyle(one).fontSize)")
-            assert letters >= 0.06 * height
+            assert min(page.evaluate(LETTERS)) >= 0.06 * height
             seen += shown
             page.keyboard.press("ArrowRight")
         assert seen == names

@@ -272,6 +272,7 @@ def test_a_workbook_is_read_once_more_for_doubles_and_not_once_a_sheet(
 ) -> None:
     election = read_election(a_folder(tmp_path) / "election.toml")
     sheets = {f"{team}组": [("票号", *NAMES), (1, *"○○○×")] for team in range(1, 6)}
+    monkeypatch.setattr("tally.counting.cutting.MOST_HELD", 0)  # a small one is not read again at all
     again, read = [], duplicates.read_ballot_file
     monkeypatch.setattr(duplicates, "read_ballot_file", lambda *given: again.append(given) or read(*given))
     counted = read_piles(election, [str(a_workbook(tmp_path / "b.xlsx", sheets))])

@@ -44,7 +44,7 @@ def leave(
     thoughts = [*second_thoughts(canvass, record), *other_folders(canvass.election, record, places)]
     thoughts += outside(record, canvass.election.folder)
     written, remarks = publish(
-        record, folder, canvass.election, ballots, asked=bool(thoughts), along=along, places=places
+        record, folder, canvass.election, ballots, typed=canvass.typed, asked=bool(thoughts), along=along, places=places
     )
     if console.as_json:
         from tally.domain.check_code import canonical

@@ -101,6 +101,7 @@ class Canvass:
     results: tuple[ContestResult, ...]
     remarks: tuple[Problem, ...]
     unused: tuple[Unused, ...] = field(default=(), compare=False)  # of the ballot files; no record has it
+    typed: Mapping[str, Sequence[AnyPile]] | None = field(default=None, compare=False)  # all ballots, if they were kept
 
     @property
     def needs_people(self) -> bool:

@@ -140,7 +140,8 @@ def _count(election: Election, piece: Piece, skip: frozenset[str], rulings: Sequ
     beside = [table for _, table in read.sheets]
     if beside and not piece.entry:
         rulings = (*rulings, *rulings_beside(election, beside))
-    keep = piece.keep or any(table.sheet.strip() == AGREEMENT for table in beside)  # to be held against what it says
+    agreed = any(table.sheet.strip() == AGREEMENT for table in beside)  # to be held against what it says
+    keep = piece.keep or agreed or sum(pile.ballots for pile in read.piles) <= piece.room
     problems = list(read.problems)
     grids = iter(read.grids)
     piles = []

@@ -91,6 +91,11 @@ class Counted:
         """Return the ballots that were kept, by contest id, as they were typed."""
         return {key: tuple(pile.batch for pile in piles if pile.batch is not None) for key, piles in self.piles.items()}
 
+    @property
+    def all_kept(self) -> bool:
+        """Whether `batches` has every ballot that was counted."""
+        return all(pile.batch is not None for piles in self.piles.values() for pile in piles)
+
     def entered(self, *, doubled: bool) -> str:
         """Return how the ballots came in, as a record says it: by two typists (`doubled`), a machine, or one typist."""
         scanned = any(sheet.sheet.strip() == SCANNED_PAGES for sheet in self.sheets)
@@ -122,9 +127,9 @@ def read_piles(
 ) -> Counted:
     """Read and count the ballots of every contest not in `skip`; what stands against them is in `problems`.
 
-    With `keep`, and of an entry, each pile brings its ballots back beside its count; else memory stays flat however
-    many there are. `rulings` are those of the election's folder and workbooks where none are given. Files that were
-    `opened` already are not opened again.
+    With `keep`, and of an entry, each pile brings its ballots back beside its count; else only small files do, and
+    memory stays flat however many there are. `rulings` are those of the election's folder and workbooks where none are
+    given. Files that were `opened` already are not opened again.
 
     Problems besides those of single files and rulings: T350 a path without ballot files, T351 cells named twice, T352 a
     contest without a sheet, T344 and T355 a 票号 twice, T392 and T393 a ruling without its one ballot, T338 unmarked

@@ -142,7 +142,7 @@ class CountPages:
         paths = write_ballots(self.desk, election)
         canvass, record = count_election(election, paths)
         thoughts = second_thoughts(canvass, record)
-        _, told = publish(record, self.desk.folder / OUT, election, paths, asked=bool(thoughts))
+        _, told = publish(record, self.desk.folder / OUT, election, paths, typed=canvass.typed, asked=bool(thoughts))
         self.pages.changed()
         said = (*canvass.remarks, *told, *thoughts, *self._of_the_typing())
         return self._shown(record, said, canvass, needs_people=canvass.needs_people)

@@ -56,7 +56,8 @@ def count_election(
         )
     except Problems as refused:
         raise Problems(with_number_known(election, refused.problems)) from None
-    result = replace(result, remarks=(*result.remarks, *unplaced_names(result)))
+    typed = entered.counted.batches if entered.counted.all_kept else None
+    result = replace(result, remarks=(*result.remarks, *unplaced_names(result)), typed=typed)
     rulings = entered.counted.rulings
     return result, make_record(
         result,

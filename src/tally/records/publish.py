@@ -11,6 +11,7 @@ from posixpath import dirname
 from typing import Any
 
 from tally.domain.check_code import canonical
+from tally.domain.count import AnyPile
 from tally.domain.election import Election
 from tally.domain.installed import PACKAGE
 from tally.domain.message import say
@@ -49,6 +50,7 @@ def publish(
     election: Election,
     ballots: Sequence[str] | None,
     *,
+    typed: Mapping[str, Sequence[AnyPile]] | None = None,
     asked: bool = False,
     along: Mapping[Path, bytes] | None = None,
     places: Sequence[Path] = (),
@@ -56,6 +58,7 @@ def publish(
     """Write the record and what goes with it into a folder; return the record's path and what people should know.
 
     `ballots` are the files that were counted, None where they are elsewhere (partial counts merged; T609 says so).
+    They are not read again where the count has kept what was `typed` in them.
     The journal notes whether people are `asked` something that the record does not hold; other files may go `along`.
     Originals are also taken from the folders of the counting `places`.
     Another record that stood there moves to `replaced/CHECK-CODE/` with the files it was counted from and the papers
@@ -81,7 +84,7 @@ def publish(
             replaced = [journal.Act("replaced", {}, {"old": older["check_code"], "new": record["check_code"]})]
         noted = journal.noted_in(folder, announced(record))
         moved = _moved(folder, older, election.folder) if older and replaced else {}
-        listed, problems = _ballots_listed(record, election, ballots)
+        listed, problems = _ballots_listed(record, election, ballots, typed)
         kept = originals.packed(record, election.folder, folder if ballots is None else None, places)
         orphaned = {} if older else _orphaned(folder, record["check_code"], kept)
         write_together(
@@ -195,7 +198,10 @@ def recount_script() -> bytes:
 
 
 def _ballots_listed(
-    record: Mapping[str, Any], election: Election, ballots: Sequence[str] | None
+    record: Mapping[str, Any],
+    election: Election,
+    ballots: Sequence[str] | None,
+    typed: Mapping[str, Sequence[AnyPile]] | None,
 ) -> tuple[bytes | None, tuple[Problem, ...]]:
     """Return the ballots as understood where the recount script cannot read them by itself, None where it can."""
     if not understood.needs_list(record):
@@ -207,7 +213,8 @@ def _ballots_listed(
     if not _is_listed(record):
         found = say("选票多于{most}张，没有写出 ballots.csv；recount.py 复核不了这些格式", most=understood.MOST_BALLOTS)
         return None, (warning("T609", understood.FILE, found, say("要用它复核的：tally export --format ballots")),)
-    return understood.as_csv(election, understood.piles_as_read(election, ballots)), ()
+    piles = understood.piles_as_read(election, ballots) if typed is None else understood.single_ballots(typed)
+    return understood.as_csv(election, piles), ()
 
 
 def _is_listed(record: Mapping[str, Any]) -> bool:

@@ -298,7 +298,7 @@ def count_folder(root: Path, folder: Path, second: str | None, resume: bool, tol
         election, compared, taken_over = as_before(election)
         canvass, record = count_election(election, paths, (_second(folder, second) or compared) if paths else [])
         thoughts = second_thoughts(canvass, record, told=told)
-        _, remarks = publish(record, folder / OUT, election, paths, asked=bool(thoughts))
+        _, remarks = publish(record, folder / OUT, election, paths, typed=canvass.typed, asked=bool(thoughts))
         said = (*canvass.remarks, *remarks, *thoughts, *taken_over)
         line = _line(name, election, record, said, needs_people=canvass.needs_people)
         odd = tuple(look_first(canvass, thoughts)) if record["entry"] == "single" else ()

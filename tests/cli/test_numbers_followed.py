@@ -96,3 +96,35 @@ def test_first_rows_lost_where_a_small_box_ends(tmp_path: Path) -> None:
 
 def test_a_ballot_between_two_gaps_is_no_heap(tmp_path: Path) -> None:
     assert "没有票号20、22；" in counted(tmp_path, {"票": [(1, 3), *range(4, 20), 21, *range(23, 31)]}, 2).err
+
+
+def merged(folder: Path, *places: str) -> Run:
+    for name in places:
+        assert tally("count", f"{name}.xlsx", "--partial", "--place", name, cwd=folder).status == 0
+    return tally("merge", *(f"out/{name}.partial.json" for name in places), cwd=folder)
+
+
+@pytest.mark.parametrize("extra", ["", PER_FILE])
+@pytest.mark.parametrize("again", [("5-8", 4), ("5至8", 4), ("6、7、8", 3), 6])
+def test_heaps_that_overlap_are_refused(again: object, extra: str, tmp_path: Path) -> None:
+    run = counted(tmp_path, {"票": [("1-6", 6), again, ("9-12", 4)]}, extra=extra)
+    assert (run.status, codes(run), (tmp_path / "out" / "result.json").exists()) == (1, ["T355"], False)
+
+
+def test_heaps_are_no_teams_with_others_lacking(tmp_path: Path) -> None:
+    assert codes(counted(tmp_path, {"票": [("1-6", 6), ("7-8", 2), ("9-12", 4)]})) == []
+
+
+@pytest.mark.parametrize(
+    ("first", "extra", "said", "refused"),
+    [(13, "", [], False), (11, "", ["T355"], True), (11, PER_FILE, ["T355"], False), (1, PER_FILE, [], False)],
+)
+def test_merged_heaps_fare_as_files_do(first: int, extra: str, said: list[str], refused: bool, tmp_path: Path) -> None:
+    piles = {"东片": [("1-9", 9), ("10-12", 3)], "西片": [(f"{first}-18", 19 - first), ("19-20", 2)]}
+    for run in (counted(tmp_path, piles, extra=extra), merged(tmp_path, *piles)):
+        of_numbers = [code for code in codes(run) if code != "T880"]  # two heaps a place may well vote unlike
+        assert (of_numbers, run.status == 1) == (said, refused)
+
+
+def test_heaps_numbered_from_one_in_each_file(tmp_path: Path) -> None:
+    assert "per-file" in counted(tmp_path, {"东片": [("1-9", 9), 10], "西片": [("1-7", 7), 8]}).err

@@ -15,7 +15,7 @@ from tally.ballots.columnar import read_block, read_head
 from tally.counting.cutting import Piece
 from tally.counting.pieces import PileCount
 from tally.counting.seen_numbers import MOST_TEXTS, doubles, texts_in
-from tally.counting.shared_numbers import EACH_BY_ITSELF, NUMBERED_BEFOREHAND, number_twice, what_to_mend
+from tally.counting.shared_numbers import EACH_BY_ITSELF, NUMBERED_BEFOREHAND, number_twice, what_to_mend, within_heaps
 from tally.domain.ballot import Batch
 from tally.domain.election import Contest, Election, InputFile
 from tally.domain.frozen import frozen
@@ -62,7 +62,7 @@ def numbers_given_twice(
     election: Election, contest: Contest, piles: Sequence[tuple[Piece, PileCount]]
 ) -> list[Problem]:
     """Return a problem for each ballot whose 票号 an earlier one of the contest has: in its own pile (T344) or another
-    one (T355); T624 where too many of them are texts to be compared.
+    one, or within a heap (T355); T624 where too many of them are texts to be compared.
 
     Where the ballots were not kept, their files are looked at once more, for these numbers alone.
     """
@@ -85,6 +85,8 @@ def numbers_given_twice(
         if twice := doubles(parts):
             rows = _rows_of(_holding(election, contest, found, twice), frozenset(twice), election.method.legend.empty)
             problems += _told(contest, [*islice(_pairs(rows), SHOWN_AT_MOST)], what_to_mend(parts, twice))
+        else:
+            problems += within_heaps([(pile.name, pile.numbers) for _, pile in found])
     return problems
 
 

@@ -7,6 +7,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from itertools import pairwise
 
+from tally.counting.numberings import of_every_ballot
 from tally.counting.seen_numbers import Numbers
 from tally.domain.regex import regex
 
@@ -57,7 +58,8 @@ def teams_without_numbers(parts: Sequence[Numbers]) -> list[str]:
     if len(starts) >= _FEWEST and max(stops) < 1000 and {one // 100 for one in starts} == {one // 100 for one in stops}:
         hundreds = {str(start // 100) for start in starts if start % 100 == 1}
         return [f"{one}01…" for one in _between(hundreds)] if len(hundreds) == len(starts) else []
-    held = {found[1].upper() for part in parts for found in map(_PREFIX.fullmatch, part.texts) if found}
+    texts = (text for part in of_every_ballot(parts) for text in part.texts)  # a heap 7-9 is of no seventh team
+    held = {found[1].upper() for found in map(_PREFIX.fullmatch, texts) if found}
     return [f"{one}-…" if one.isdecimal() else f"{one}…" for one in _between(held)] if len(held) >= _FEWEST else []
 
 

@@ -6,11 +6,13 @@ mistyped, one ballot typed twice. Only the first is mended by a setting: it woul
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
+from tally.ballots.ballot_numbers import in_short
 from tally.counting.gaps import gaps
-from tally.counting.seen_numbers import SHOWN_AT_MOST, Numbers
+from tally.counting.numberings import of_every_ballot
+from tally.counting.seen_numbers import SHOWN_AT_MOST, Numbers, doubles
 from tally.domain.election import Contest
 from tally.domain.message import NOTHING, Message, say
 from tally.domain.problem import FEW, Problem, error
@@ -26,6 +28,16 @@ def number_twice(contest: Contest, where: str, number: str, first: str, remedy: 
     """Return the problem of a 票号 that a ballot of another pile has already."""
     found = say("{office}票号{number}在 {first} 里已有", office=contest.office, number=number, first=first)
     return error("T355", where, found, remedy)
+
+
+def within_heaps(piles: Sequence[tuple[str, Numbers]]) -> Iterator[Problem]:
+    """Refuse numbers that a heap spells out (1-6) and another row has too (5, 5-8), in named piles of one numbering."""
+    parts = of_every_ballot([numbers for _, numbers in piles]) if any(numbers.heaps for _, numbers in piles) else ()
+    if twice := [*map(str, doubles(parts))]:
+        holding = tuple(name for (name, _), part in zip(piles, parts, strict=True) if any(map(part.has, twice)))
+        found = say("票号{numbers}含在一行几张的票号里，别的行也有：{files}", numbers=in_short(twice), files=holding)
+        remedy = say("再数一遍这几摞：同一张票录了两遍的，只留一处，票号和张数一起改；不是同一张的，改成不同的票号")
+        yield error("T355", holding[0], found, EACH_BY_ITSELF if sum(part.has("1") for part in parts) > 1 else remedy)
 
 
 def what_to_mend(parts: Sequence[Numbers], twice: Sequence[int | str]) -> Message:

@@ -21,7 +21,7 @@ from tally.counting.rulings import is_ruled, not_once
 from tally.counting.rulings_astray import on_other_files
 from tally.counting.seen_numbers import doubles
 from tally.counting.series import NUMERAL, value_of
-from tally.counting.shared_numbers import number_twice, what_to_mend
+from tally.counting.shared_numbers import number_twice, what_to_mend, within_heaps
 from tally.counting.twice.figures_twice import figures_given_twice
 from tally.counting.twice.piles_twice import ballots_given_twice, is_copy, told_apart
 from tally.counting.twice.rows_twice import COPY
@@ -226,7 +226,7 @@ def _numbers_twice(election: Election, contest: Contest, piles: Sequence[PileCou
         return []
     parts = [pile.numbers for pile in piles]
     if not (twice := doubles(parts)):
-        return []
+        return [*within_heaps([(pile.name, pile.numbers) for pile in piles])]
     problems, remedy = list[Problem](), what_to_mend(parts, twice)
     for number in map(str, twice):
         first, *others = [pile.name for pile in piles if pile.numbers.has(number)]

@@ -45,6 +45,7 @@ _UNTOLD = {
     "full": None,
     "cells": None,
     "notes": [],
+    "heaps": {},
 }
 
 
@@ -194,7 +195,7 @@ def read_partial(path: Path) -> Partial:
             raise _refused(path, say("核验码与内容不符，文件被改动过"))
         for count in (values, *({**earlier, "check_code": ""} for earlier in values.pop("replaces", ()))):
             for contest in count["contests"]:  # of a place whose program did not tell these yet
-                contest["piles"] = [_UNTOLD | pile for pile in contest["piles"]]
+                contest["piles"] = [*map(_filled_in, contest["piles"])]
             for ruling in count["rulings"]:
                 ruling.setdefault("note", "")
             count["stated"] = asdict(Stated(places=[])) | count.get("stated", {})
@@ -206,6 +207,10 @@ def read_partial(path: Path) -> Partial:
         raise _refused(path, say("文件读不出（{reason}）", reason=failure.strerror or "")) from None
     except (ValueError, KeyError, TypeError, AttributeError, RecursionError, OverflowError, IndexError):
         raise _refused(path, say("这不是 tally count --partial 写出的分计票结果")) from None
+
+
+def _filled_in(pile: dict[str, Any]) -> dict[str, Any]:
+    return _UNTOLD | pile | {"teams": [_UNTOLD | team for team in pile.get("teams", [])]}
 
 
 def _refused(path: Path, found: Message) -> Problems:
@@ -238,6 +243,7 @@ def _pile(pile: PileCount, rulings: tuple[Ruling, ...]) -> dict[str, Any]:
         "signs_folded": count.folded,
         "numbers": [[a, b - 1] for a, b in zip(starts.tolist(), stops.tolist(), strict=True)],
         "numbers_as_text": list(pile.numbers.texts),
+        **({"heaps": dict(pile.numbers.heaps)} if pile.numbers.heaps else {}),  # earlier programs refuse a new key
         "patterns": pile.patterns.order.astype(">u4").tobytes().hex(),
         "approvals": pile.patterns.approvals.astype(">u4").tobytes().hex(),
         "numbered": pile.patterns.numbered.astype(">u4").tobytes().hex(),
@@ -330,7 +336,8 @@ def _pile_count(contest: str, pile: dict[str, Any], rulings: tuple[Ruling, ...])
         frozenset((key, note) for key, note in pile["notes"]),
     )
     runs = np.array(pile["numbers"], dtype=np.int64).reshape(-1, 2)
-    numbers = Numbers(starts=runs[:, 0], stops=runs[:, 1] + 1, texts=tuple(pile["numbers_as_text"]))
+    texts, heaps = tuple(pile["numbers_as_text"]), tuple(pile["heaps"].items())
+    numbers = Numbers(starts=runs[:, 0], stops=runs[:, 1] + 1, texts=texts, heaps=heaps)
     used = frozenset(rulings[at] for at in pile["rulings_used"])
     return PileCount(
         contest,

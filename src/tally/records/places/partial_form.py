@@ -38,6 +38,10 @@ def _whole(value: object) -> bool:
     return type(value) is int and 0 <= value < _MOST
 
 
+def _several(value: object) -> bool:
+    return _whole(value) and value not in (0, 1)
+
+
 def _role(value: object) -> bool:
     return value in ("ballots", "rulings", "second")
 
@@ -81,6 +85,7 @@ _TEAM: dict[str, Form] = {
     "signs_folded": _whole,
     "numbers": [_run],
     "numbers_as_text": [str],
+    "heaps": {str: _several},
     "patterns": _patterns,
     "approvals": _patterns,
     "numbered": _patterns,
@@ -176,4 +181,6 @@ def _is_numbered(pile: dict[str, Any]) -> bool:
     """Whether the runs of 票号 are in order and, with the other ones, not more than the ballots."""
     ends = [end for first, last in pile["numbers"] for end in (first, last + 1)]
     numbered = sum(ends[1::2]) - sum(ends[::2]) + len(pile["numbers_as_text"])
-    return ends == sorted(ends) and max(numbered, pile["doubt"]["ballots"]) <= pile["ballots"]
+    return (
+        ends == sorted(ends) and max(numbered, sum(pile["heaps"].values()), pile["doubt"]["ballots"]) <= pile["ballots"]
+    )

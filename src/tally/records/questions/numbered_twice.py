@@ -4,13 +4,15 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 
 from tally.ballots.ballot_numbers import MOST_SHOWN, in_short
 from tally.counting.canvass import Pile
 from tally.counting.numberings import numberings, of_every_ballot
 from tally.counting.seen_numbers import FEW, doubles
+from tally.counting.shared_numbers import within_heaps
 from tally.domain.message import say
-from tally.domain.problem import Problem, warning
+from tally.domain.problem import Problem, Severity, warning
 
 _REMEDY = say("核对是否重复录入了同一张票；票号不能重复")
 
@@ -39,13 +41,9 @@ def _in_two_piles(piles: Sequence[Pile]) -> Iterator[Problem]:
 
 
 def _in_heaps(piles: Sequence[Pile]) -> Iterator[Problem]:
-    parts = of_every_ballot([pile.numbers for pile in piles]) if any(pile.numbers.heaps for pile in piles) else ()
-    if twice := [*map(str, doubles(parts))]:
-        holding = tuple(pile.name for pile, part in zip(piles, parts, strict=True) if any(map(part.has, twice)))
-        found = say(
-            "票号{numbers}含在一行几张的票号里，别的行也有，都已计入：{files}", numbers=in_short(twice), files=holding
-        )
-        yield warning("T355", holding[0], found, _REMEDY)
+    """Only ask what is refused within one numbering: these piles may each have their own."""
+    for one in within_heaps([(pile.name, pile.numbers) for pile in piles]):
+        yield replace(one, severity=Severity.WARNING)
 
 
 def _with_noughts(piles: Sequence[Pile]) -> Iterator[Problem]:

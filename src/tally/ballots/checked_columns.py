@@ -71,7 +71,7 @@ def _passed_over(grid: Grid, column: int, heading: str, rows: list[int], ballots
     if 0 < _FEW * len(rows) <= ballots:
         cells = tuple(grid.address(row, column) for row in rows[:_NAMED])
         found = say(
-            "“{heading}”一列别的票都填了，有{count}张空着：{cells}", heading=heading, count=len(rows), cells=cells
+            "“{heading}”一列别的行都填了，有{count}行空着：{cells}", heading=heading, count=len(rows), cells=cells
         )
         yield warning("T885", grid.place(), found, say("对照这几张选票；录错的改正，没有错的不用改"))
 

@@ -76,9 +76,10 @@ def doubtful_signs(
             ),
         )
         remedy = say(
-            "对照选票：录入员用 {signs} 代替赞成的，改正这些票；"
+            "对照选票：录入员用 {signs} 代替赞成的，把这些格{mend}，真是弃权的不要动；"
             "票上就是这样画的，核对 legend 是不是照大会通过的选举办法抄的",
             signs=ink,
+            mend=say("改为 {sign}", sign=legend.approve[0]) if legend.approve[0] else say("里的符号删去"),
         )
         if legend.empty is Mark.APPROVE and len(gaps := cells(("",))) and gaps[:, mostly].any():
             remedy = say("{remedy}。改正时，先在这些票空着的格照票面写“弃权”，再删符号", remedy=remedy)

@@ -7,10 +7,13 @@ from tally.domain.election import Contest
 from tally.domain.legend import FAMILIES, fold
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, error
+from tally.domain.regex import regex
 from tally.names.titles import is_likely_name
 from tally.sheets.grid import Grid
 
 _VOID = ("废票", "无效", "无效票", "作废")
+_COMMITTEE = regex(r"[-_—:：]?[党纪]委(委员)?(选?票)?的?[-_—:：]?")
+_OF_ONE_BALLOT = regex(r"整票无效|另选他人\d{0,3}(符号)?")
 _TELLING = 8  # rows
 _WIDE = 200  # columns; in wider sheets rows are not counted out for each
 
@@ -30,6 +33,8 @@ def _remedy(grid: Grid, row: int, column: int) -> Message:
         return say("是选票上的号、裁定也照它写的，表头改为“票号”，每种选票只留一列；不是的，删去这一列")
     if len(figures) == _TELLING and grid.columns <= _WIDE and figures == [_approvals(grid, line) for line in first]:
         return say("这一列像是每张票选了几人：表头改为“已选”，计票时会与符号对照")
+    if "委" in heading and _OF_ONE_BALLOT.fullmatch(_COMMITTEE.sub("", "".join(heading.split()), count=1)):
+        return say("哪种选票写在后面的括号里，如“整票无效（党委）”“另选他人1（纪委）”；各列紧接在那种选票的候选人后面")
     if "".join(heading.split()) in _VOID:
         return with_void(say("写好以后删去这一列"), heading)
     if is_likely_name(heading.strip()) and 2 * sum(fold(text) in FAMILIES for text in cells) > len(cells):

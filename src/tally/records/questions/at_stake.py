@@ -27,6 +27,16 @@ def seemingly_unmarked(canvass: Canvass, result: ContestResult) -> set[str]:
     return names & {pile.name for pile in result.piles}
 
 
+def approvals_left_out(canvass: Canvass, result: ContestResult) -> bool:
+    """Whether it was said of every pile that its empty cells seem to be approvals (T875), or most of its marks are in
+    a sign of the typist's own (T681) or in that for abstaining (T510)."""
+    unread = {pile.name for pile in result.piles if sum(who.unclear - who.approve for who in pile.count.candidates) > 0}
+    told = (one.place for one in canvass.remarks if one.code == "T875" or (one.code == "T681" and one.place in unread))
+    inked = {one.place: one.found.values.get("count") for one in canvass.remarks if one.code == "T510"}
+    rest = {pile.name for pile in result.piles if 2 * int(str(inked.get(pile.name) or 0)) <= pile.count.ballots}
+    return rest <= {name for where in told for name in (where, place(where, result.contest.office))}
+
+
 def votes_of(count: Count) -> Votes:
     """Return the approvals of the candidates, by index, and of those written in, by key."""
     votes: Votes = Counter({at: figures.approve for at, figures in enumerate(count.candidates)})

@@ -19,7 +19,15 @@ from tally.domain.ballot import Marks
 from tally.domain.legend import Mark
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem
-from tally.records.questions.at_stake import concerned, decided_by, is_told, typed_singly, votes_of, within_reach
+from tally.records.questions.at_stake import (
+    approvals_left_out,
+    concerned,
+    decided_by,
+    is_told,
+    typed_singly,
+    votes_of,
+    within_reach,
+)
 
 
 def tidy_stretches(canvass: Canvass, result: ContestResult, said: Sequence[Problem]) -> Iterator[Message]:
@@ -52,7 +60,7 @@ def _sorted_or_dragged(canvass: Canvass, result: ContestResult, said: Sequence[P
 def _from_the_top(canvass: Canvass, result: ContestResult, said: Sequence[Problem]) -> Iterator[Message]:
     """Yield the candidates who have next to no votes in the whole count, and one sign down a pile that is mixed."""
     people = result.contest.candidates
-    for pile in result.piles:
+    for pile in () if approvals_left_out(canvass, result) else result.piles:
         if result.count is None or pile.marks is None or is_told(pile, canvass, said):
             continue
         votes = votes_of(result.count)

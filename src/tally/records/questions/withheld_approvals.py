@@ -3,15 +3,23 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import takewhile
 
 from tally.ballots.ballot_numbers import in_short
 from tally.counting.canvass import Canvass, ContestResult
 from tally.counting.slips.why_withheld import Why
-from tally.domain.message import say
+from tally.domain.message import Message, say
 from tally.domain.problem import Problem, place, warning
-from tally.records.questions.at_stake import Votes, concerned, decided_by, is_told, seemingly_unmarked, votes_of
+from tally.records.questions.at_stake import (
+    Votes,
+    approvals_left_out,
+    concerned,
+    decided_by,
+    is_told,
+    seemingly_unmarked,
+    votes_of,
+)
 from tally.records.questions.withholding import at_most, hanging_on, withholding
 from tally.rules.candidate_surplus import has_withdrawn
 
@@ -82,6 +90,8 @@ _WITHHELD = {
         say("数一数空白票：是为凑足张数补的行，找到那几张票再录；确是空白票的，不用改"),
     ),
 }
+# Where a sign abstains, such cells need not be empty.
+_IN_INK = _WITHHELD | {Why.SKIPPED: (say("这几张有按弃权计的格，填法与别的票不同：可能是漏录、录错的"), _LOOK_AGAIN)}
 
 
 def withheld_approvals(canvass: Canvass) -> Iterator[Problem]:
@@ -89,11 +99,12 @@ def withheld_approvals(canvass: Canvass) -> Iterator[Problem]:
     said = any(remark.code in ("T876", "T880", "T883") for remark in canvass.remarks)
     told = [Why.DRAGGED, Why.MISREAD, Why.BUNCHED] if said else []
     of_empty_cells = [_WITHHELD[why][0] for why in (Why.UNTYPED, Why.DRAGGED)]
+    words = _IN_INK if any(canvass.election.method.legend.abstain) else _WITHHELD
     for result in canvass.results:
-        own = [Why.UNTYPED] if _approvals_left_out(canvass, result) else []
+        own = [Why.UNTYPED] if approvals_left_out(canvass, result) else []
         own += [] if _spoilt_on_both(canvass, result) else [Why.SPOILT]
         unmarked = seemingly_unmarked(canvass, result)
-        for one in _withheld(result, votes_of(result.count), told + own) if result.count is not None else ():
+        for one in _withheld(result, votes_of(result.count), told + own, words) if result.count is not None else ():
             if one.place not in unmarked or one.found.values["what"] not in of_empty_cells:
                 yield one
 
@@ -190,23 +201,13 @@ def _spoilt_on_both(canvass: Canvass, result: ContestResult) -> bool:
     return any(len(own[one] & earlier[other]) > 1 for one in own if own[one] for other in earlier if one != other)
 
 
-def _approvals_left_out(canvass: Canvass, result: ContestResult) -> bool:
-    """Whether it was said of every pile that its empty cells seem to be approvals (T875), or most of its marks are in
-    a sign of the typist's own (T681) or in that for abstaining (T510)."""
-    unread = {pile.name for pile in result.piles if sum(who.unclear - who.approve for who in pile.count.candidates) > 0}
-    told = (one.place for one in canvass.remarks if one.code == "T875" or (one.code == "T681" and one.place in unread))
-    inked = {one.place: one.found.values.get("count") for one in canvass.remarks if one.code == "T510"}
-    rest = {pile.name for pile in result.piles if 2 * int(str(inked.get(pile.name) or 0)) <= pile.count.ballots}
-    return rest <= {name for where in told for name in (where, place(where, result.contest.office))}
-
-
 def seats_unused(canvass: Canvass) -> Iterator[Problem]:
     """Warn where hardly any ballot chooses as many as there are seats (T856): most electors use all their votes. Of
     tally sheets and of very many ballots only the sum tells."""
     remedy = say("对照选票上印的应选人数，核对名额；再看录入的是不是划掉的人")
     for result in canvass.results:
         contest, seats = result.contest, result.contest.seats
-        if result.count is None or not 1 < seats < len(contest.candidates) or _approvals_left_out(canvass, result):
+        if result.count is None or not 1 < seats < len(contest.candidates) or approvals_left_out(canvass, result):
             continue
         known = [pile for pile in result.piles if pile.full is not None]
         seen, full = sum(pile.count.ballots for pile in known), sum(pile.full or 0 for pile in known)
@@ -226,7 +227,9 @@ def seats_unused(canvass: Canvass) -> Iterator[Problem]:
             yield warning("T856", result.piles[0].name, found, remedy, "b2")
 
 
-def _withheld(result: ContestResult, votes: Votes, told: Sequence[Why]) -> Iterator[Problem]:
+def _withheld(
+    result: ContestResult, votes: Votes, told: Sequence[Why], words: Mapping[Why, tuple[Message, Message]]
+) -> Iterator[Problem]:
     """Ask about each kind that decides by itself; where none does, about those that do with the others and with the
     doubtful ballots."""
     kinds = {why: withholding(result, (why,)) for why in _WITHHELD if why not in told}
@@ -243,7 +246,7 @@ def _withheld(result: ContestResult, votes: Votes, told: Sequence[Why]) -> Itera
         if sum(map(bool, gains.values())) + bool(result.count.doubt.ballots) > 1:
             names = {why: decided_by(result, votes, more, singly=True) for why, more in theirs.items()}
     for why, ballots in kinds.items():
-        what, remedy = _WITHHELD[why]
+        what, remedy = words[why]
         for where in dict.fromkeys(one.pile for one in ballots if names[why]):
             numbers = in_short([*dict.fromkeys(one.number for one in ballots if one.pile == where)])
             found = say("票号{numbers}：{what}；这关系到{names}是否当选", numbers=numbers, what=what, names=names[why])

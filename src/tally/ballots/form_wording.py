@@ -40,7 +40,7 @@ _HANDED_IN = regex("(提交|答卷|填写|开始|完成)+时间|时间戳记?")
 _BRACKETED, _BETWEEN = regex(r"\[[^][]*\]"), regex(r"[;；,，、](?![^（(〖]{0,40}[）)〗])")
 _A_BAR = regex("[┋|]")
 _FILLED_IN = regex(r"(?:其[他它]|另选他?人)\s?[:：]\s?(\w{2,4})")
-_WITH_A_POST = regex(r"(\w{2,4})[\s\-—－]{1,3}([\w、]{2,20})")
+_WITH_A_POST = regex(r"(\w{2,4})[\s\-—－，,]{1,3}([\w、，,]{2,40}|[男女])")
 _NOBODY = regex("〖|^弃权$")
 _QUESTIONS, _MOST = 8, 4096  # columns; different answers in one
 

@@ -32,6 +32,7 @@ from tally.sheets.grid import Grid
 _OPTION = regex(
     r"(.{1,60}?)\s*(?:[\[【(（:：—–]|(?<=[委员])[-_\n])(?![^\[【(（]*[\]】)）].)(.{2,12}?|\w{2,12}·\w{2,12})[\]】)）]?"
 )
+_MATRIX = regex(r"\d{1,3}[、.．][^—]{1,60}—")  # its further columns have the name alone
 _QUESTION = regex(r"\d{1,3}[、.．]\s*(.{2,12}?)(?:[(（\[【]单选题?.)?")
 
 
@@ -41,14 +42,17 @@ def of_options(grid: Grid) -> tuple[Contest, ...]:
     if are_votes(grid.text(1, at) for at, text in enumerate(grid.row_texts(0)) if _OPTION.fullmatch(text.strip())):
         return ()
     retyped: list[str] = []  # bare names, which are of the question beside them
+    matrix: list[str] = []
     for column, text in enumerate(grid.row_texts(0)):
         if (option := _OPTION.fullmatch(text.strip())) and _is_somebody(text) and not ballot_column(option[1]):
             office = re.search(OFFICE, option[1])
             again = found if A_NUMBER.fullmatch(option[1].rstrip(AFTER_A_NUMBER)) else ()  # a later option
-            found.setdefault(office[0] if office else [option[1], *again][-1], []).extend(
-                (*retyped, _closed(option[2]))
-            )
+            own = found.setdefault(office[0] if office else [option[1], *again][-1], [])
+            matrix = own if not own and _MATRIX.match(text) else []
+            own += (*retyped, _closed(option[2]))
             retyped = []
+        elif matrix and is_a_name(text) and may_be_person(text) and _is_answered_in_signs(grid, column):
+            matrix.append(text)
         elif is_likely_name(text) and may_be_person(text) and all(map(is_sign, {*grid.column_texts(column, 1)})):
             retyped.append(text)
         elif found and (asked := _QUESTION.fullmatch(text)) and _is_of_the_one_before(grid, column):
@@ -61,6 +65,11 @@ def of_options(grid: Grid) -> tuple[Contest, ...]:
         if 2 * sum(map(is_likely_name, people)) > len(people) > 1 and not is_likely_name(office)  # 李明（东村）
     }
     return tuple(one for office, people in named.items() for one in contest_of(office, filter(_is_somebody, people)))
+
+
+def _is_answered_in_signs(grid: Grid, column: int) -> bool:
+    """Whether a column has marks, or the numbers of a form's answers."""
+    return all(is_sign(text) or text in UNANSWERED or text in ("2", "3") for text in {*grid.column_texts(column, 1)})
 
 
 def _closed(name: str) -> str:

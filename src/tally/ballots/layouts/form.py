@@ -29,6 +29,7 @@ from tally.ballots.layouts.form_margins import of_the_ballot, own_columns, row_o
 from tally.ballots.layouts.form_numbers import number_column, plainly_headed, rival_numbers
 from tally.ballots.layouts.form_questions import Question, are_one, questions_in
 from tally.ballots.layouts.form_rows import answers_astray, no_answers
+from tally.ballots.layouts.form_strays import ticks_astray
 from tally.ballots.layouts.form_ticks import is_option, nobodys, ticks, wiped
 from tally.ballots.layouts.form_write_ins import with_write_ins
 from tally.ballots.layouts.layout import (
@@ -53,7 +54,7 @@ def form(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Part
     """Find the questions of a form, and arrange the answers of each contest as ballots.
 
     Problems: T686 a question that does not say whether the names are approved of, or two for one contest; those of
-    `spread`; T331 an option that is nobody's; those of `form_columns` and `rival_numbers`;
+    `spread`; T331 an option that is nobody's; those of `form_columns`, `ticks_astray` and `rival_numbers`;
     T858 another export below; T255 (said) columns that are not read, T886 (a warning) questions.
     """
     row = row_of_questions(grid)
@@ -86,6 +87,7 @@ def form(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Part
     if unread := (
         *astray,
         *unheaded,
+        *ticks_astray(grid, row, sorted({*others} - {*marked}), questions, setting.contests),
         *((marks_of_nobody if at in strange else ticked_void)(grid, row, at) for at in marked),
     ):
         return [Part(contest, "form", problems=() if at else unread) for at, contest in enumerate(asked)]

@@ -134,6 +134,13 @@ def wiped(grid: Grid, rows: Rows, columns: Sequence[int], number: int | None) ->
     return [] if number is None else blank_between(grid, number, [row for row in empty if grid.text(row, number)])
 
 
+def holds_ticks(grid: Grid, row: int, column: int, name: str = "") -> bool:
+    """Tell whether most answers below a heading are ticks; some forms write the `name` for a tick."""
+    cells = [fold(text).upper() for text in grid.column_texts(column, row + 1)]
+    chosen = [text for text in cells if text not in _UNTICKED]
+    return 2 * sum(text in _TICKED or text == name for text in chosen) > len(chosen)
+
+
 def is_option(grid: Grid, row: int, column: int, questions: Sequence[Question]) -> bool:
     """Tell whether a column is one more of a question that has one for each candidate, and somebody chose it."""
     heading = grid.text(row, column).strip()

@@ -10,6 +10,8 @@ from tally.ballots.form_headings import UNANSWERED
 from tally.ballots.headings import SIGN, WRITE_IN, is_write_in
 from tally.ballots.layouts.arranging import headed
 from tally.ballots.layouts.form_questions import Question
+from tally.ballots.layouts.form_strays import person_in
+from tally.ballots.layouts.form_ticks import holds_ticks
 from tally.ballots.layouts.office_titles import committees_in
 from tally.ballots.remarks import NOTHING
 from tally.domain.message import say
@@ -26,7 +28,8 @@ _FOR_A_NAME = regex(rf"(?s)(?!.*(是否|理由|原因|单位|职务|{SIGN})).*(�
 
 def with_write_ins(grid: Grid, row: int, questions: Sequence[Question]) -> tuple[Grid, list[Problem]]:
     """Return a form with such questions in `row` headed 另选他人, behind the office where they name one, and empty
-    where nobody answered them. Problems: T331 names for an office whose ballots are not read here."""
+    where nobody answered them. Problems: T331 names for an office whose ballots are not read here, or
+    ticks in their place."""
     read, headings = {at for one in questions for at in one.columns}, grid.row_texts(row)
     asked = [at for at, text in enumerate(headings) if at not in read and _FOR_A_NAME.match(text)]
     if not asked:
@@ -42,6 +45,9 @@ def with_write_ins(grid: Grid, row: int, questions: Sequence[Question]) -> tuple
         boxes[office] += 1
         if not offices:
             problems += [_for_another_office(grid, row, column)] if codes[column, row + 1 :].any() else []
+        elif (name := person_in(text, ())) and holds_ticks(grid, row, column):
+            problems.append(_ticked_in(grid, row, column, name))
+            plain[column] = f"{office}{WRITE_IN}{boxes[office]}"
         elif not is_write_in(text.removeprefix(min(offices)).lstrip("-_—:： \n")):
             plain[column] = f"{office}{WRITE_IN}{boxes[office]}"
             if is_write_in(behind := grid.text(row, column + 1)) and behind.endswith(SIGN):
@@ -58,6 +64,14 @@ def _offices(heading: str, questions: Sequence[Question]) -> set[str]:
 def _named(text: str) -> set[str]:
     bare = _AN_INSTRUCTION.sub("", text)
     return {*committees_in(bare), *_ANOTHER_OFFICE.findall(bare)}
+
+
+def _ticked_in(grid: Grid, row: int, column: int, name: str) -> Problem:
+    found = say("另选的{name}写在表头里，下面只有勾选", name=name)
+    remedy = say(
+        "勾选了的格改填“{name}”，其余的清空；后面加一列“另选他人1符号”（第二个人写 2），在姓名旁填“赞成”", name=name
+    )
+    return error("T331", grid.place(row, column), found, remedy)
 
 
 def _for_another_office(grid: Grid, row: int, column: int) -> Problem:

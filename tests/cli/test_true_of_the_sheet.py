@@ -57,3 +57,9 @@ def test_an_unticked_heap_is_not_one_ballot(tmp_path: Path) -> None:
     kinds = ("○○○×", "○○×○", "○×○○", "×○○○", "○○××")
     heaps: list[list[object]] = [[at, *one, 9 - at, "√" * (at != 2)] for at, one in enumerate(kinds, 1)]
     assert "有1行空着：G3" in counted(a_folder(tmp_path, present=30), [["票号", *NAMES, "张数", "复核"], *heaps]).err
+
+
+@pytest.mark.parametrize(("collected", "asked"), [(11, False), (14, False), (15, True), (20, True), (100, True)])
+def test_a_vote_void_by_far_is_asked_about(collected: int, asked: bool, tmp_path: Path) -> None:
+    run = tally("count", a_whole_folder(tmp_path) / "ballots.xlsx", "--collected", collected)
+    assert (run.status, "选举无效" in run.out, f"比投票的10人多{collected - 10}张" in run.err) == (3, True, asked)

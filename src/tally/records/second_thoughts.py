@@ -34,6 +34,7 @@ from tally.records.paper_index import said_before
 from tally.records.questions.about_the_elected import about_the_elected
 from tally.records.questions.numbered_twice import numbered_twice
 from tally.records.questions.other_readings import other_settings
+from tally.records.questions.overfull_box import overfull_boxes
 from tally.records.said_when_made import said_when_made
 from tally.records.short_columns import asked_as_sheets
 from tally.records.unfinished_settings import is_from_rows, unfinished_settings, without_effect
@@ -59,6 +60,7 @@ def second_thoughts(
         *about_the_elected(canvass, record, trial=trial),
     ]
     if not trial:
+        problems += overfull_boxes(record)
         problems += other_settings(said_before(election.folder / OUT), record)
         unfinished = [*unfinished_settings(election, record)]
         # These say better what is wrong with their lines.

@@ -1,0 +1,34 @@
+"""A vote that is void for far more ballots than voters (收回多于投票人数): one mistyped figure does that too.
+
+No ballot of such a vote is read, so nothing else would show it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from tally.domain.message import say
+from tally.domain.problem import Problem, place, warning
+from tally.folder.election import FILE
+
+_STUCK_TOGETHER = 4  # ballots too many that a slip at the handing out explains
+
+
+def overfull_boxes(record: Mapping[str, Any]) -> Iterator[Problem]:
+    """Ask for the ballots collected to be counted once more (T517). The vote stays void (V1)."""
+    for contest in (one for one in record["contests"] if one["outcome"]["status"] == "void"):
+        collected, voted = contest["ballots"]["collected"], contest["ballots"]["voted"]
+        if collected and voted and collected - voted > _STUCK_TOGETHER:
+            found = say(
+                "{office}收回{collected}张，比投票的{voted}人多{more}张，多得少见：可能写错了数，或把几种选票加在了一起",
+                office=contest["office"],
+                collected=collected,
+                voted=voted,
+                more=collected - voted,
+            )
+            remedy = say(
+                "宣布无效以前再清点一遍，也核对实到人数；每种选票各写各的：--collected {id}=张数。数没有错的，不用改",
+                id=contest["id"],
+            )
+            yield warning("T517", place(FILE, contest["id"]), found, remedy, "V1")

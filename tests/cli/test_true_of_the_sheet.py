@@ -63,3 +63,20 @@ def test_an_unticked_heap_is_not_one_ballot(tmp_path: Path) -> None:
 def test_a_vote_void_by_far_is_asked_about(collected: int, asked: bool, tmp_path: Path) -> None:
     run = tally("count", a_whole_folder(tmp_path) / "ballots.xlsx", "--collected", collected)
     assert (run.status, "选举无效" in run.out, f"比投票的10人多{collected - 10}张" in run.err) == (3, True, asked)
+
+
+def test_a_candidate_called_ineligible_is_named_once(tmp_path: Path) -> None:
+    run = tally("count", a_whole_folder(tmp_path, contest='ineligible = ["丙三"]') / "ballots.xlsx")
+    assert (run.err.count("T122"), "仍可当选" in run.err) == (1, True)
+
+
+def test_too_many_heaps_are_told_the_limit(tmp_path: Path) -> None:
+    rows: list[list[object]] = [["票号", *NAMES, "张数"], [1, *"○○○×", 900_000], [2, *"○○×○", 200_000]]
+    assert "不能多于1000000" in counted(a_folder(tmp_path), rows).err
+
+
+def test_a_trial_names_no_settings_file(tmp_path: Path) -> None:
+    rows: list[list[object]] = [[at, *one] for at, one in enumerate(TEN[:9], 1)]
+    headings: list[object] = ["票号", *NAMES, "另选他人1", "另选他人1符号"]
+    told = counted(tmp_path, [headings, *rows, [10, *"○○××", "钱夏至"]], "--seats", "3").err
+    assert ("T683" in told, "election.toml" in told) == (True, False)

@@ -65,10 +65,11 @@ def with_equal_ballots(grid: Grid, headings: Headings, rows: Rows, batch: Batch)
         found = say("“{heading}”一列的数一行比一行多1，像是第几张，不是同样的票的张数", heading=heading.strip())
         return batch, [error("T680", where, found, say("是第几张的，表头改为“票号”；确是张数的，调换任意两行"))]
     wrong = rows[times == 0].tolist()
+    remedy = say("写整数：这一行代表几张同样的票；只代表一张的留空")
     if int(times.sum()) > max(MOST_EQUAL, len(rows)):
+        remedy = remedy if wrong else say("核对这个数：一张表的张数加起来不能多于{most}", most=MOST_EQUAL)
         wrong.append(int(rows[times.argmax()]))
     if wrong:
-        remedy = say("写整数：这一行代表几张同样的票；只代表一张的留空")
         if any(grid.text(row, column).strip() == "0" for row in wrong):
             remedy = say("一张也没有的，删去那一行。{remedy}", remedy=remedy)
         return batch, each(wrong, lambda row: _no_number(grid, row, column, remedy))

@@ -110,7 +110,7 @@ def try_count(
         console.show(say("试算，什么也没有写。正式计票先建选举目录：{line}", line=line))
     show_unused(console, (*canvass.unused, *slips_beside(canvass, strange)))
     told = (one for one in (*legends, *remarks, *strange) if one.code != "T403")  # the page says it
-    console.tell(_without_a_folder(_of_the_line(one), line) for one in told)
+    console.tell(_without_a_folder(_of_the_line(one, paths[0]), line) for one in told)
     if canvass.needs_people:
         raise typer.Exit(NEEDS_PEOPLE)
 
@@ -160,8 +160,10 @@ def _of_the_headings(problem: Problem, where: str) -> Problem:
     return error("T506", where, found, remedy)
 
 
-def _of_the_line(problem: Problem) -> Problem:
-    """Name the option where a problem names the setting that stands for it."""
+def _of_the_line(problem: Problem, file: str) -> Problem:
+    """Name the option where a problem names the setting that stands for it, and the `file` for a contest's section."""
+    if problem.code == "T683":
+        return replace(problem, place=file)
     return replace(problem, place="--seats") if problem.place.endswith(" › seats") else problem
 
 

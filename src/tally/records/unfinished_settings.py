@@ -90,11 +90,12 @@ def _lines(election: Election) -> list[tuple[int, str]]:
 
 
 def without_effect(election: Election, record: Mapping[str, Any]) -> Iterator[Problem]:
-    """Warn of names under `ineligible` that barred nobody: misspelt, under another contest, or printed (T122)."""
+    """Warn of names under `ineligible` that barred nobody: misspelt, or under another contest (T122)."""
     for contest, counted in zip(election.contests, record["contests"], strict=True):
         people = (*counted["candidates"], *counted["write_ins"])
         barred = {name_key(who["name"]) for who in people if who.get("eligible") is False}
-        names = tuple(name for name in contest.ineligible if name_key(name) not in barred)
+        printed = {name_key(who.name) for who in contest.candidates}  # of these the settings have warned
+        names = tuple(name for name in contest.ineligible if name_key(name) not in barred | printed)
         handed_on = election.previous and not any(who["elected"] for who in counted["write_ins"])  # by `tally next`
         if names and counted["ballots"]["valid"] is not None and not handed_on:
             found = say(

@@ -108,7 +108,8 @@ def _edited(result: ContestResult) -> Iterator[Problem]:
     piles = {one.name: order_of(one.marks) for one in result.piles if one.marks is not None}
     for first, second in edited_copies([*piles.values()]):
         found = say(
-            "有一段票与 {first} 的依次相同（个别几张不同），很少这样巧：可能是另存以后只改了几行", first=[*piles][first]
+            "有一段票与 {first} 的依次相同（至多个别几张不同），很少这样巧：可能是另存以后没有改完",
+            first=[*piles][first],
         )
         yield warning(COPY, [*piles][second], found, _LOOK_AGAIN)
 

@@ -41,11 +41,19 @@ def refused(run: Run) -> list[str]:
 
 @pytest.mark.parametrize("seats", ["5", ""])
 @pytest.mark.parametrize(
-    "heading", ["书记人选:孙惊蛰", "书记 [孙惊蛰]", "孙惊蛰（书记人选）", "书记人选 孙惊蛰", "1、是否同意孙惊蛰同志"]
+    "heading",
+    [
+        "书记人选:孙惊蛰",
+        "书记 [孙惊蛰]",
+        "孙惊蛰（书记人选）",
+        "书记人选 孙惊蛰",
+        "1、是否同意孙惊蛰当选",
+        "党委委员孙惊蛰",
+    ],
 )
 def test_everybodys_choice_under_a_heading_of_its_own(heading: str, seats: str, tmp_path: Path) -> None:
     folder = tmp_path if seats else a_folder(tmp_path, names=COMMITTEE, seats=5, present=30)
-    assert refused(counted(folder, [heading, *HEADINGS[1:]], TICKS, seats)) == ["T331 C1"]
+    assert refused(counted(folder, [heading, *HEADINGS[1:]], TICKS, seats)) == ["T331 C1" if seats else "T333 C1"]
     assert votes(counted(folder, HEADINGS, TICKS, seats)) == [VOTES]
 
 
@@ -59,7 +67,16 @@ def test_somebody_on_both_ballots_is_not_lost_from_one(tmp_path: Path) -> None:
     assert refused(counted(tmp_path, headings, BOTH, "5,3")) == ["T331 I1"]
 
 
-@pytest.mark.parametrize("others", [["本人确认"], ["书记:孙惊蛰"], [f"纪委委员:{name}" for name in DISCIPLINE]])
+@pytest.mark.parametrize(
+    "others",
+    [
+        ["本人确认"],
+        ["书记:孙惊蛰"],
+        ["支部:李家村", "支部:王庄"],
+        ["纪委:吴霜降", "纪委:丁芒种（女）"],
+        [f"纪委委员:{name}" for name in DISCIPLINE],
+    ],
+)
 def test_other_questions_stop_no_count(others: list[str], tmp_path: Path) -> None:
     folder = a_folder(tmp_path, names=COMMITTEE, seats=5, present=30)
     assert votes(counted(folder, [*HEADINGS, *others], [one[: 6 + len(others)] for one in BOTH])) == [VOTES]
@@ -88,3 +105,22 @@ def test_a_name_written_in_over_ticks(tmp_path: Path) -> None:
     assert refused(counted(folder, headings, [[*[0] * 6, 1], *([*one, 0] for one in TICKS)])) == ["T331 I1"]
     run = counted(folder, [*headings, "另选他人1符号"], [[*[0] * 6, "钱夏至", "赞成"], *TICKS])
     assert votes(run) == [VOTES | {"钱夏至": 1}]
+
+
+@pytest.mark.parametrize("heading", ["是否同意张伟同志担任监票人", "核对（张伟）", "本人已了解候选人情况"])
+def test_what_is_no_vote_passes_a_trial(heading: str, tmp_path: Path) -> None:
+    run = counted(tmp_path, [*HEADINGS, heading], [[*one, 1] for one in TICKS], "5")
+    assert (votes(run), "T886" in run.codes) == ([VOTES], False)
+
+
+@pytest.mark.parametrize(("heading", "answer"), [("书记人选:惠惊蛰", 1), ("书记人选:孙惊蛰", "A.同意")])
+def test_everybodys_choice_in_unknown_words_is_named(heading: str, answer: object, tmp_path: Path) -> None:
+    run = counted(tmp_path, [heading, *HEADINGS[1:]], [[answer, *one[1:]] for one in TICKS], "4")
+    assert [one["code"] for one in run.json["problems"] if heading in one["found"]] == ["T886"]
+
+
+def test_everybodys_choice_beside_lists_of_names_is_named(tmp_path: Path) -> None:
+    folder = a_folder(tmp_path, names=COMMITTEE, seats=5, present=30)
+    answers = [[1, "┋".join(COMMITTEE[at] for at in range(1, 6) if one[at])] for one in TICKS]
+    problems = counted(folder, ["书记人选:孙惊蛰", "2、党委委员"], answers).json["problems"]
+    assert [one["code"] for one in problems if "孙惊蛰" in one["found"]] == ["T886"]

@@ -29,7 +29,7 @@ from tally.ballots.layouts.form_margins import of_the_ballot, own_columns, row_o
 from tally.ballots.layouts.form_numbers import number_column, plainly_headed, rival_numbers
 from tally.ballots.layouts.form_questions import Question, are_one, questions_in
 from tally.ballots.layouts.form_rows import answers_astray, no_answers
-from tally.ballots.layouts.form_strays import ticks_astray
+from tally.ballots.layouts.form_strays import of_one_mind, ticks_astray
 from tally.ballots.layouts.form_ticks import is_option, nobodys, ticks, wiped
 from tally.ballots.layouts.form_write_ins import with_write_ins
 from tally.ballots.layouts.layout import (
@@ -87,7 +87,7 @@ def form(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Part
     if unread := (
         *astray,
         *unheaded,
-        *ticks_astray(grid, row, sorted({*others} - {*marked}), questions, setting.contests),
+        *ticks_astray(grid, row, sorted({*others} - {*marked}), questions, guessed=not setting.contests),
         *((marks_of_nobody if at in strange else ticked_void)(grid, row, at) for at in marked),
     ):
         return [Part(contest, "form", problems=() if at else unread) for at, contest in enumerate(asked)]
@@ -157,6 +157,7 @@ def _parts(
     said = [nobodys(grid, row, column) for column in strange]
     unread = [column for column in ignored if column not in strange]
     said += unused_columns(grid, row, unread) + unread_questions(grid, row, unread)
+    said += of_one_mind(grid, row, unread, [part.contest for part in parts])
     said += names_of_nobody(grid, row, noted.intersection(unread))
     said += of_which_contest(grid, row, [*others], sorted(read), several=len(parts) > 1)
     said += (

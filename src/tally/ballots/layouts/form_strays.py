@@ -5,24 +5,23 @@ No question reads such a column. Without a list of candidates nobody would miss 
 
 from __future__ import annotations
 
-from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 
 from tally.ballots.layouts.form_questions import Question
 from tally.ballots.layouts.form_ticks import holds_ticks, is_option
 from tally.ballots.layouts.layout import keys_of, stands
 from tally.domain.election import Contest
-from tally.domain.message import say
-from tally.domain.problem import Problem, error
+from tally.domain.message import Message, say
+from tally.domain.problem import Problem, error, warning
 from tally.domain.regex import regex
 from tally.names.normalise import find_person
 from tally.names.titles import is_likely_name
 from tally.sheets.grid import Grid
 
-_BETWEEN = regex(r"[^\w·]|[\d_]|同志|候选人|人选|副?书记|是否(?:赞成|同意)|[担连]任")
+_BETWEEN = regex(r"[^\w·]|[\d_]|同志|候选人|人选|副?书记|是否(?:赞成|同意)|[担连]任|当选|[党纪]委委员")
 _SPREAD = regex(r"(?<!\w)(\w)\s{1,4}(\w)(?!\w)")  # 白　露
-_OF_ITS_OWN = regex("委员|代表")
-_LEADERS = 3  # a secretary and two deputies
+_A_VOTE, _AGREES = regex("书记|委员|人选|候选人|当选|同志"), regex("同意|赞成")
+_NO_VOTE = regex("所在|[监计唱]票|核对|复核|录入|本人|确认|已[阅了知]|办法")
 _LONGEST = 120  # characters of a heading
 
 
@@ -37,28 +36,37 @@ def person_in(heading: str, contests: Sequence[Contest]) -> str:
 
 
 def ticks_astray(
-    grid: Grid, row: int, unread: Iterable[int], questions: Sequence[Question], contests: Sequence[Contest]
+    grid: Grid, row: int, unread: Iterable[int], questions: Sequence[Question], *, guessed: bool
 ) -> Iterator[Problem]:
-    """Refuse the `unread` boxes of a candidate who has no others, and those of a few people who may lack on a
-    ballot's list (T331). More people under one question, or some under an office, are another election's."""
+    """Refuse the `unread` boxes of a candidate who has no others (T333); where the candidates were `guessed` from the
+    headings, also those of anybody who may be one more (T331)."""
     ticked = [one for one in questions if None not in one.columns.values()]
     read = {(one.contest.id, who) for one in ticked for who in one.columns.values()}
-    elsewhere = [contest for contest in contests if all(one.contest.id != contest.id for one in questions)]
-    asked = defaultdict[str, dict[int, str]](dict)
     for column in unread if ticked else ():
-        if name := person_in(heading := grid.text(row, column), contests):
-            asked["".join(heading.split()).replace(name, "")][column] = name
-    for question, people in asked.items():
-        few = len(people) <= (1 if _OF_ITS_OWN.search(question) else _LEADERS)
-        for column, name in people.items():
-            without = [one for one in ticked if (one.contest.id, find_person(name, keys_of(one.contest))) not in read]
-            listed = [one for one in without if stands(name, [one.contest])]
-            unlisted = few and without and not (stands(name, elsewhere) or is_option(grid, row, column, questions))
-            if (listed or unlisted) and holds_ticks(grid, row, column, name):
-                yield _astray(grid, row, column, listed or without)
+        name = person_in(heading := grid.text(row, column), [one.contest for one in ticked])
+        if not (name and holds_ticks(grid, row, column, name)):
+            continue
+        without = [one for one in ticked if (one.contest.id, find_person(name, keys_of(one.contest))) not in read]
+        if listed := [one for one in without if stands(name, [one.contest])]:
+            yield error("T333", grid.place(row, column), *_astray(grid, row, column, listed))
+        elif guessed and without and not (_NO_VOTE.search(heading) or is_option(grid, row, column, questions)):
+            yield error("T331", grid.place(row, column), *_astray(grid, row, column, without))
 
 
-def _astray(grid: Grid, row: int, column: int, questions: Sequence[Question]) -> Problem:
+def of_one_mind(grid: Grid, row: int, unread: Iterable[int], contests: Sequence[Contest]) -> Iterator[Problem]:
+    """Warn of `unread` questions about an office or a person that all have answered alike (T886), whether or not a name
+    can be told in them. Answers that differ, or name somebody, are shown by `unread_questions`."""
+    for column in unread:
+        heading = grid.text(row, column).strip()
+        if (_A_VOTE.search(heading) or stands(person_in(heading, contests), contests)) and not _NO_VOTE.search(heading):
+            answers = {text.strip() for text in grid.column_texts(column, row + 1)}
+            if len(answers) == 1 and (holds_ticks(grid, row, column) or _AGREES.search(min(answers))):
+                found = say("“{heading}”一列像是对某个人的表决，人人答得一样，没有计入", heading=heading[:30])
+                remedy = say("是这张选票上的候选人的，照别的候选人的样子并进那一题，再计票；不是的，不用改")
+                yield warning("T886", grid.place(row, column), found, remedy)
+
+
+def _astray(grid: Grid, row: int, column: int, questions: Sequence[Question]) -> tuple[Message, Message]:
     heading = grid.text(row, column).strip()[:30]
     found = say("“{heading}”一列有人勾选，表头却与别的候选人的写法不同", heading=heading)
     remedy = say(
@@ -66,4 +74,4 @@ def _astray(grid: Grid, row: int, column: int, questions: Sequence[Question]) ->
         "不是这张选票的内容的，把这一列移到别的文件",
         like=" / ".join(grid.text(row, min(one.columns)).strip() for one in questions),
     )
-    return error("T331", grid.place(row, column), found, remedy)
+    return found, remedy

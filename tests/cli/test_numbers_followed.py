@@ -128,3 +128,17 @@ def test_merged_heaps_fare_as_files_do(first: int, extra: str, said: list[str], 
 
 def test_heaps_numbered_from_one_in_each_file(tmp_path: Path) -> None:
     assert "per-file" in counted(tmp_path, {"东片": [("1-9", 9), 10], "西片": [("1-7", 7), 8]}).err
+
+
+@pytest.mark.parametrize(
+    "heaps",
+    [
+        {"1-40": 40, "35-75": 41, "76-90": 9, "91-100": 10},
+        {"1-40": 35, "41-75": 40, "91-100": 10, "76-90": 15},
+        {"41-75": 40, "1-40": 35},
+        {"41-75": 1, "1-40": 1},
+    ],
+)
+def test_one_slip_does_not_make_labels_of_all_ranges(heaps: dict[str, int], tmp_path: Path) -> None:
+    run = counted(tmp_path, {"票": heaps.items()})
+    assert (run.status, codes(run)) == (1, ["T385"])

@@ -110,12 +110,12 @@ def several_in_one(grid: Grid, headings: Headings, rows: Rows, numbers: Sequence
                 said |= {row: (column, ballots[code], texts[code]) for row, code in at_rows if code in ballots}
         if folded(heading) in BOOKKEEPING:
             said |= _heaps_by_label(grid, column, rows)
+    times = headings.of_ballot.get("times")
     if headings.number is not None:
-        ranges = several_numbers(numbers)
+        ranges = several_numbers(numbers, () if times is None else (_times(grid.text(row, times)) for row in rows))
         sizes = {at: several_in_remark(text) for at, text in enumerate(numbers) if text.endswith("张")}
         ranges |= {at: size for at, size in sizes.items() if size and size != at + 1}  # else the second is 2张
         said |= {int(rows[at]): (headings.number, named, numbers[at]) for at, named in ranges.items()}
-    times = headings.of_ballot.get("times")
     wrong = [
         (row, column, ballots, text)
         for row, (column, ballots, text) in sorted(said.items())

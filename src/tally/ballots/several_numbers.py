@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from itertools import pairwise, takewhile
 
 from tally.ballots.ballot_numbers import number_key
@@ -29,11 +29,11 @@ _HEAP_AND_FIGURE = regex(r"(?P<first>.{0,8}?[摞叠沓堆类种].{0,3}?)[(,:×xX
 A_HEAP = regex(r"(?P<first>.{0,8}?[^第\d-])[(,:]?共?(?<![第\d])(?P<count>\d{1,7})(?P<of>张)\)?")  # 第1摞26张
 
 
-def several_numbers(numbers: Sequence[str]) -> dict[int, int]:
+def several_numbers(numbers: Sequence[str], times: Iterable[int] = ()) -> dict[int, int]:
     """Return which 票号 are ranges or lists of several, with how many they name.
 
-    A hyphen also parts a team from its ballots (2-1, 2-2): then it makes a range only beside plain numbers, or where
-    each range goes on from the one before.
+    A hyphen also parts a team from its ballots (2-1, 2-2): then it makes a range only beside plain numbers, where the
+    ranges go on from one another in whatever order, or where half of them are as long as their rows' 张数 (`times`).
 
     >>> several_numbers(["1-6", "7-9", "10"]), several_numbers(["1-1", "1-2", "2-3"]), several_numbers(["3至5", "6"])
     ({0: 6, 1: 3}, {}, {0: 3})
@@ -52,8 +52,10 @@ def several_numbers(numbers: Sequence[str]) -> dict[int, int]:
         elif (ends := _OF_ONE_SERIES.fullmatch(fold(text))) and ends["sign"] in "~〜至到" and (span := _span(ends)):
             found[at] = (span[0], span[-1], True)  # A-1至A-6
     ranges = [found[at][:2] if at in found else (0, 0) for at in range(len(numbers))]
-    one_after_another = all(0 < last == first - 1 for (_, last), (first, _) in pairwise(ranges))
-    named = {at: last - first + 1 for at, (first, last, sure) in found.items() if sure or plain or one_after_another}
+    one_after_another = all(0 < last == first - 1 for (_, last), (first, _) in pairwise(sorted(ranges)))
+    fitting = sum(1 < size == last - first + 1 for (first, last), size in zip(ranges, times, strict=False))
+    spans = plain or one_after_another or (fitting > 1 and 2 * fitting >= len(found))
+    named = {at: last - first + 1 for at, (first, last, sure) in found.items() if sure or spans}
     named = {at: size for at, size in named.items() if found[at][2] or not _is_of_a_team(numbers, at, *ranges[at])}
     named |= _sizes_alone(numbers)
     named |= _from_to(numbers) if plain else {}

@@ -82,7 +82,9 @@ def test_a_trial_names_no_settings_file(tmp_path: Path) -> None:
     assert ("T683" in told, "election.toml" in told) == (True, False)
 
 
-@pytest.mark.parametrize("last", ["平均", "平均值：", "最大值", "李四代填", "制表 张三", "审核　柳青青", "（本页完）"])
+@pytest.mark.parametrize(
+    "last", ["平均", "平均值：", "平均分", "监票 张三", "最大值", "李四代填", "制表 张三", "审核　柳青青", "（本页完）"]
+)
 def test_the_foot_of_a_list_proves_no_margin(last: str, tmp_path: Path) -> None:
     run = tally("verify-margin", "--election", a_folder(tmp_path, names=("平小满", "王代录", "周均", last)), "--json")
     assert [(one["candidates"], one["holds"]) for one in run.json] == [(3, False)]

@@ -7,12 +7,12 @@ from itertools import product
 from types import SimpleNamespace
 from typing import Any
 
-from hypothesis import given
+from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from tally.counting.decide import decide
 from tally.domain.outcome import Ranked
-from tally.records.questions.at_stake import Votes, concerned
+from tally.records.questions.at_stake import Votes, concerned, decided_by
 from tally.records.questions.withholding import Withholding, hanging_on
 
 PEOPLE = "甲乙丙丁"
@@ -30,6 +30,13 @@ def decided(result: Any, votes: Votes) -> tuple[set[int | str], set[int | str]]:
 @given(RESULTS, VOTES, VOTES)
 def test_somebody_is_concerned_just_where_the_decision_differs(result: Any, votes: Votes, other: Votes) -> None:
     assert bool(concerned(result, votes, other)) == (decided(result, votes) != decided(result, other))
+
+
+@given(RESULTS, VOTES, st.dictionaries(st.sampled_from(f"{PEOPLE}戊"), st.integers(-3, 6)))
+@settings(max_examples=500)
+def test_nobody_is_passed_over_whose_gain_or_loss_decides(result: Any, votes: Votes, gains: dict[str, int]) -> None:
+    each = (concerned(result, votes, votes + Counter({who: gain})) for who, gain in gains.items())
+    assert {*decided_by(result, votes, Counter(gains), singly=True)} == {name for names in each for name in names}
 
 
 @given(RESULTS, VOTES, st.lists(st.tuples(SOME, SOME), max_size=4))

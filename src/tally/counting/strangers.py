@@ -9,7 +9,7 @@ What a name written in may be read as (name:…): suggestions for those who rule
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from heapq import nlargest
+from heapq import nlargest, nsmallest
 
 from tally.counting.canvass import Canvass, ContestResult
 from tally.counting.writeins import WriteInRules
@@ -71,13 +71,16 @@ def misspelt_candidates(canvass: Canvass) -> Iterator[Problem]:
     election = canvass.election
     for result, count in ((result, result.count) for result in canvass.results if result.count):
         people = {who.name: one for who, one in zip(result.contest.candidates, count.candidates, strict=False)}
-        for name, own in ((name, one.approve) for name, one in people.items() if one.approve and not one.oppose):
+        unopposed = {name: one.approve for name, one in people.items() if one.approve and not one.oppose}
+        tried = {*nsmallest(_TRIED, unopposed, unopposed.__getitem__)}
+        leading = dict(nlargest(_TRIED, people.items(), lambda person: person[1].approve))
+        for name, own in ((name, own) for name, own in unopposed.items() if name in tried):
             few = 10 * own < count.valid
             if few and is_nameless(name):
                 found = say("“{name}”不是完整的姓名，已算作另一个人", name=name)
                 yield warning("T269", result.contest.office, found, _BY_HAND)
-            together = (other for other, one in people.items() if own < one.approve <= count.valid - own)
-            others = [*people] if few else [other for other in together if len({*name} & {*other}) > 1]
+            together = (other for other, one in leading.items() if own < one.approve <= count.valid - own)
+            others = [*leading] if few else [other for other in together if len({*name} & {*other}) > 1]
             if others and (near := nearest(name, others, StrokeTable.of(election.folder, election.stroke_file))):
                 yield warning("T269", result.contest.office, _near(name, map(_shown, near)), _IF_MISSPELT)
 

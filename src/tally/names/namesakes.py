@@ -5,9 +5,11 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Collection, Iterable, Mapping, Sequence
+from functools import lru_cache
 from itertools import combinations
 
 from tally.domain.election import Contest, Standing
+from tally.domain.frozen import frozen
 from tally.domain.people import Candidate
 from tally.names.normalise import Name, name_key, normalise
 from tally.names.titles import with_title_in_brackets
@@ -84,8 +86,16 @@ def may_be_among(person: str, names: Iterable[str]) -> bool:
     >>> [may_be_among("李明（东村）", [name]) for name in ("李明", "李明（东村）", "李明（西村）")]
     [True, True, False]
     """
-    own, said = normalise(person), map(normalise, names)
-    return any(name.key == own.key and (not name.note or not own.note or name.note == own.note) for name in said)
+    own = normalise(person)
+    return any(not note or not own.note or note == own.note for note in _notes_by_key(tuple(names)).get(own.key, ()))
+
+
+@lru_cache(maxsize=16)  # every candidate is looked for among the same people
+def _notes_by_key(names: tuple[str, ...]) -> Mapping[str, Collection[str]]:
+    notes: dict[str, set[str]] = {}
+    for name in map(normalise, names):
+        notes.setdefault(name.key, set()).add(name.note)
+    return notes
 
 
 def is_anothers_note(key: str, note: str, candidates: Sequence[Candidate]) -> bool:
@@ -94,7 +104,7 @@ def is_anothers_note(key: str, note: str, candidates: Sequence[Candidate]) -> bo
     return bool(known) and not any(note in words for words in known)
 
 
-def keys_of(candidates: Sequence[Candidate]) -> dict[str, int]:
+def keys_of(candidates: Sequence[Candidate]) -> Mapping[str, int]:
     """Return the candidates by key; one with a 区分 also with that note (and 女, the ethnic group): the same name with
     another note is another person.
 
@@ -103,6 +113,23 @@ def keys_of(candidates: Sequence[Candidate]) -> dict[str, int]:
     >>> find_person("李明", keys), find_person("李明（镇政府）", keys), find_person("李明（一中）", keys)
     (0, 0, None)
     """
+    return _keys_of(_ThisList(tuple(candidates)))
+
+
+@frozen
+class _ThisList:
+    """A list of candidates known by its identity: readers ask for its keys at every heading, and hashing the people
+    would take as long as making the keys again."""
+
+    people: tuple[Candidate, ...]
+
+    def __hash__(self) -> int:
+        return id(self.people)
+
+
+@lru_cache(maxsize=64)
+def _keys_of(listed: _ThisList) -> Mapping[str, int]:
+    candidates = listed.people
     keys = {candidate.key: at for at, candidate in enumerate(candidates)}
     for at, candidate in enumerate(candidates):
         if candidate.distinction and candidate.key == name_key(candidate.name):

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from functools import lru_cache
 from itertools import islice
 
 from tally.domain.frozen import frozen
@@ -14,6 +15,7 @@ from tally.names.variants import as_simplified
 
 SHOWN_AT_MOST = 3
 ALIKE = 5  # strokes written for each one added or left out: 睛 and 晴, 己 and 已 are alike, 伟 and 纬 are not
+_simplified = lru_cache(maxsize=4096)(as_simplified)  # each name of a list is compared with each
 
 
 @frozen
@@ -45,7 +47,7 @@ def nearest(written: str, known: Iterable[str], table: StrokeTable) -> tuple[Nea
 
 def _weight(key: str, other: str, table: StrokeTable) -> int | None:
     """Return how far two names are apart, None where nobody would take one for the other."""
-    if as_simplified(key) == as_simplified(other):
+    if _simplified(key) == _simplified(other):
         return 0
     distance = _distance(key, other)
     differing = _differing(key, other)

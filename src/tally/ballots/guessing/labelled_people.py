@@ -50,7 +50,7 @@ def _labels(grid: Grid, people: Sequence[str]) -> Iterator[list[str]]:
     code_of = {text: code for code, text in enumerate(grid.texts)} if 0 < len(people) <= _MOST else {}
     wanted = [code_of.get(who, -1) for who in people]
     for lines in (grid.codes.T[:WITHIN, : 4 * _MOST], grid.codes[:WITHIN, : 4 * _MOST]) if code_of else ():
-        for at in [at for at, line in enumerate(lines) if np.isin(wanted, line).all()][:1]:
+        for at in [at for at, line in enumerate(lines) if {*wanted} <= {*line.tolist()}][:1]:
             places = _places(lines[at].tolist(), wanted)
             for near in range(max(at - _NEAR, 0), min(at + _NEAR + 1, len(lines))):
                 texts = [grid.texts[code].strip() for code in lines[near].tolist()]

@@ -76,7 +76,7 @@ class Setting:
 Layout = Callable[[Grid, Sequence[Contest], Setting], list[Part]]
 
 
-def keys_of(contest: Contest) -> dict[str, int]:
+def keys_of(contest: Contest) -> Mapping[str, int]:
     """Return the candidates' keys with their places on the ballot."""
     return namesakes.keys_of(contest.candidates)
 

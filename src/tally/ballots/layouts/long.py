@@ -164,13 +164,14 @@ def _part(grid: Grid, contest: Contest, rows: np.ndarray, row: int, places: dict
     matrix.take("票号", number)
     headings = [candidate.name for candidate in contest.candidates]
     positions = sorted({heading for _, heading in cells} - set(headings))
+    under: dict[str, dict[int, int]] = {}
+    for (ballot, heading), line in cells.items():
+        under.setdefault(heading, {})[ballot] = line
     for heading in (*headings, *positions):
         codes = np.full(len(order), matrix.code(""), dtype=np.int32)
         lines = matrix.rows.copy()
-        for ballot in range(len(order)):
-            if (at := cells.get((ballot, heading))) is not None:
-                codes[ballot] = grid.codes[sign, at]
-                lines[ballot] = at
+        for ballot, at in under.get(heading, {}).items():
+            codes[ballot], lines[ballot] = grid.codes[sign, at], at
         matrix.add(heading, codes, sign, lines)
     for kind, lines_of in beside.items():
         said = np.array([lines_of.get(ballot, line) for ballot, line in enumerate(order)], dtype=np.int64)
@@ -239,7 +240,7 @@ def _undrawn(
         yield from approved_unnamed(grid, contest, {people[name] for _, name in cells if name in people})
 
 
-def _heading(name: str, keys: dict[str, int], contest: Contest) -> str | None:
+def _heading(name: str, keys: Mapping[str, int], contest: Contest) -> str | None:
     """Return the column a row's name means: a candidate's, or one of the columns a matrix has besides."""
     index = find_person(name, keys)
     if index is not None:

@@ -7,6 +7,7 @@ Empty cells are rare, so a few of them tell, most of all in the last rows: a col
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from itertools import groupby
 from math import comb, perm
@@ -32,9 +33,7 @@ def short_drags(marks: Marks) -> Iterator[tuple[int, range]]:
     ballots = marks.shape[1]
     for at, column in enumerate(map(np.ndarray.tobytes, marks) if ballots <= MOST else ()):
         for sign, shortest in _SHORTEST.items():
-            length = 0
-            while sign * max(length + 1, shortest) in column:
-                length = max(length + 1, shortest)
+            length = max(map(len, re.findall(sign * shortest + b"+", column)), default=0)
             if not length:
                 continue
             first, times = column.rindex(sign * length), column.count(sign)

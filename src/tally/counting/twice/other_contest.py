@@ -55,9 +55,9 @@ def _is_habit(way: bytes) -> bool:
 
 def told_of_other_contest(election: Election, piles: Mapping[str, Sequence[PileCount]]) -> Iterator[Problem]:
     """Warn of piles of two contests that have the same cells row by row, or tally sheets the same lines (T883)."""
-    for (mine, own), (theirs, others) in combinations(piles.items(), 2):
-        contests = election.contest(mine), election.contest(theirs)
-        pairs = _pairs(own, others) if not _of_the_same_people(*contests) else []
+    counted = [(election.contest(contest), own) for contest, own in piles.items() if own]
+    for (mine, own), (theirs, others) in combinations(counted, 2):
+        pairs = _pairs(own, others) if not _of_the_same_people(mine, theirs) else []
         for one, other in pairs:
             if rows := _same_marks(one, other, len(pairs)):
                 found = say(

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 from tally.counting.canvass import Canvass, ContestResult, Pile
 from tally.domain.count import Count, ahead
@@ -63,8 +63,20 @@ def concerned(result: ContestResult, votes: Votes, other: Votes, need: int | Non
 
 def decided_by(result: ContestResult, votes: Votes, gains: Votes, *, singly: bool) -> tuple[str, ...]:
     """Return whose election depends on more approvals: all of them at once, or `singly` those of one person."""
-    readings = [Counter({who: gains[who]}) for who in gains] if singly else [gains] if gains else []
+    each = (Counter({who: gains[who]}) for who in _near_the_last_seat(result, votes, gains))
+    readings = each if singly else [gains] if gains else []
     return tuple(sorted({name for more in readings for name in concerned(result, votes, votes + more)}))
+
+
+def _near_the_last_seat(result: ContestResult, votes: Votes, gains: Votes) -> Iterator[int | str]:
+    """Yield those whose gain or loss can matter: not one who gains and is elected, nor one who stays behind."""
+    need = result.need or 1
+    elected, _ = placed(result, votes, need)
+    standing = sorted((got for who, got in votes.items() if who not in result.struck_out), reverse=True)
+    last = max([need, *standing[result.places - 1 : result.places]])
+    for who, gain in gains.items():
+        if votes[who] + max(gain, 0) >= last and (gain < 0 or who not in elected):
+            yield who
 
 
 def within_reach(result: ContestResult, votes: Votes, ballots: int) -> tuple[str, ...]:

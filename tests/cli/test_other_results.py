@@ -100,6 +100,16 @@ def test_a_place_that_is_not_merged(tmp_path: Path) -> None:
     assert "没有合并" not in said(tmp_path, "merge out/会场.partial.json out/流动.partial.json")
 
 
+def test_ballots_that_lack_because_a_place_is_not_merged_get_one_message(tmp_path: Path) -> None:
+    for name, rows in (("会场", slice(8)), ("流动", slice(8, None))):
+        typed(a_folder(tmp_path) / f"{name}.xlsx", CLOSE, rows)
+        said(tmp_path, f"count {name}.xlsx --partial --place {name}")
+    run = tally("merge", "out/会场.partial.json", cwd=tmp_path)
+    assert (run.status, "错误 T507" in run.err, "注意" in run.err) == (1, True, False)
+    assert "→ 流动.partial.json 没有合并" in run.err
+    assert tally("merge", "out/会场.partial.json", "--json", cwd=tmp_path).codes == {"T507", "T873"}
+
+
 def test_another_number_collected_than_the_file_has(town: Path) -> None:
     edit_settings(town, ("seats = 3", "seats = 3\ncollected = 10"))
     assert "T872" not in said(town, f"{COUNT} --collected 10")

@@ -37,7 +37,7 @@ def command(
     """
     from tally.folder.election import read_election
     from tally.folder.location import find_election
-    from tally.records.outdated import check_code_of, left_out, outdated, was_counted_here
+    from tally.records.outdated import check_code_of, left_out, outdated, traced_to_places, was_counted_here
     from tally.records.places.merge import merge, places_called_alike
     from tally.records.places.own_figures import own_figures, warned_there
     from tally.records.places.partial import Partial, read_partial
@@ -57,8 +57,12 @@ def command(
         raise Problems(problems)
     for path, partial in zip(partials, found, strict=True):
         console.note(say("{place}：核验码 {code}", place=partial.place, code=check_code_of(Path(path))))
-    console.tell(left_out(read, [*map(Path, partials)], found))
-    canvass, record = merge(read, found)
+    beside = [*left_out(read, [*map(Path, partials)], found)]
+    try:
+        canvass, record = merge(read, found)
+    except Problems as refused:
+        raise Problems(traced_to_places(refused.problems, beside)) from None
+    console.tell(beside)
     said = [*places_called_alike(read, found), *own_figures(canvass, found)]
     for partial in found:  # what lies in this folder is looked at anew
         said += () if was_counted_here(read, partial) else warned_there(partial)

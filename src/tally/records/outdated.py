@@ -17,7 +17,7 @@ from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, Severity, error, place, warning
 from tally.records.lying_about import rooms
-from tally.records.places.partial import Partial, read_partial
+from tally.records.places.partial import SUFFIX, Partial, read_partial
 from tally.sheets.parquet import sha256_of
 
 
@@ -58,6 +58,26 @@ def left_out(election: Election, paths: Sequence[Path], partials: Sequence[Parti
             if new and other.identity == partials[0].identity:
                 found = say("计票点“{place}”的结果没有合并", place=other.place)
                 yield warning("T873", path.name, found, say("漏了的，写在 tally merge 后面，再合并一次"))
+
+
+def traced_to_places(refusal: Sequence[Problem], beside: Sequence[Problem]) -> list[Problem]:
+    """Return a merge's refusal with what is `left_out`. Ballots that lack and a place's result that was not named are
+    one cause, and the way out is to name it, before anybody counts the box again."""
+    forgotten = [one for one in beside if one.code == "T873" and one.place.endswith(SUFFIX)]
+    lacking = [one for one in refusal if one.code == "T507" and forgotten]
+    files = tuple(one.place for one in forgotten)
+    return [
+        *(replace(one, follows=True) if lacking and one in forgotten else one for one in beside),
+        *(
+            replace(
+                one,
+                remedy=say("{files} 没有合并，漏了的写在 tally merge 后面；{remedy}", files=files, remedy=one.remedy),
+            )
+            if one in lacking
+            else one
+            for one in refusal
+        ),
+    ]
 
 
 def was_counted_here(election: Election, partial: Partial) -> bool:

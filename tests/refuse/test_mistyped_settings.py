@@ -69,6 +69,42 @@ def test_all_mistakes_are_asked_at_once_with_their_lines(tmp_path: Path) -> None
     assert "seats = 3" in found["T105", "contest[1] (committee).seats"]["remedy"]
 
 
+@pytest.mark.parametrize(
+    ("old", "new"),
+    [
+        ("seats = 3", "seats = “3”"),
+        ("seats = 3", "seats ＝ “３名”"),
+        ("present = 10", "present：‘10人’"),
+        ("date = 2026-11-20", "date = “2026年11月20日”"),
+        ("date = 2026-11-20", "date = 「2026/11/20」"),
+    ],
+)
+def test_a_number_or_a_day_in_chinese_quotation_marks(old: str, new: str, tmp_path: Path) -> None:
+    run = tally("count", typed(a_whole_folder(tmp_path), (old, new)) / "ballots.xlsx", "--json")
+    assert run.status == 0, run.err
+    read = run.json["contests"][0]["seats"], run.json["attendance"]["present"], run.json["election"]["date"]
+    assert (read, run.err.count("T129")) == ((3, 10, "2026-11-20"), 1)
+
+
+@pytest.mark.parametrize("new", ["seats = “3或4”", "seats = “3-4”", "seats = “”", "seats = “2026年11月20日”"])
+def test_what_is_no_certain_number_in_chinese_quotation_marks(new: str, tmp_path: Path) -> None:
+    folder = typed(a_whole_folder(tmp_path), ("seats = 3", new))
+    assert tally("count", folder / "ballots.xlsx", "--json").codes == {"T105"}
+
+
+@pytest.mark.parametrize(
+    ("line", "leaders"),
+    [
+        ("leaders = 书记、副书记", ["书记", "副书记"]),
+        ('leaders = ["书记，副书记"]', ["书记", "副书记"]),
+        ('leaders = ["书记", "副书记、镇长"]', ["书记", "副书记、镇长"]),  # no plenary elects a 镇长
+    ],
+)
+def test_several_leading_posts_in_one_text(line: str, leaders: list[str], tmp_path: Path) -> None:
+    folder = a_whole_folder(tmp_path, contest=line)
+    assert tally("count", folder / "ballots.xlsx", "--json").json["contests"][0]["leaders"] == leaders
+
+
 ENCODED: dict[str, Callable[[str], bytes]] = {
     "ANSI": lambda text: text.encode("gb18030"),
     "Unicode": lambda text: text.encode("utf-16"),

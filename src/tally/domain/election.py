@@ -126,7 +126,7 @@ class Contest:
     seats: Annotated[int, Setting("应选名额", least=1)]
     candidates: Annotated[tuple[Candidate, ...], Setting("候选人名单：文件#工作表", written=str)]
     body: Annotated[str | None, Setting("选出的机构的全称")] = None
-    leaders: Annotated[tuple[str, ...], Setting("排在选票最前面的拟任职务，按这个顺序")] = ()
+    leaders: Annotated[tuple[str, ...], Setting("排在选票最前面的拟任职务，按这个顺序", ending="书记")] = ()
     printed: Annotated[int | None, Setting("印制的选票")] = None
     spoiled: Annotated[int | None, Setting("写错换票收回的选票")] = None
     issued: Annotated[int | None, Setting("发出的选票")] = None

@@ -22,8 +22,8 @@ class Setting:
     field's name: `input.numbering`. `least` is the least number, of a list the least number of items. `blank` texts are
     nothing unless this is set. `required` is told only where the field does not tell it: one without a default must be
     there. `written` is the type in the file where something else is made of it. Of the key and the one called `instead`
-    one must be there, and not both. `people` are names, which one text may hold several of. `nth` is the word
-    that a bare number counts: 5 is 第五届.
+    one must be there, and not both. `people` are names, which one text may hold several of. So it may of other
+    things if each has the `ending`. `nth` is the word that a bare number counts: 5 is 第五届.
     """
 
     meaning: str
@@ -34,6 +34,7 @@ class Setting:
     written: Any = None
     instead: str = ""
     people: bool = False
+    ending: str = ""
     nth: str = ""
 
 

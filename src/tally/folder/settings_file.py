@@ -13,7 +13,7 @@ from tally.domain.election import InputFile
 from tally.domain.message import NOTHING, Message, say
 from tally.domain.problem import Problem, Problems, place, warning
 from tally.settings.reader import Reader
-from tally.settings.said_once import once_a_line
+from tally.settings.said_once import mistyped_paths, once_a_line
 from tally.settings.toml_file import read_toml
 from tally.sheets.paths import shown_path, stands
 from tally.sheets.table import Table
@@ -28,6 +28,7 @@ class SettingsFile(Reader):
         super().__init__(path.name, codes)
         content, tables, problems = read_toml(path, codes)
         self.problems += problems
+        self.mistyped = mistyped_paths(problems)
         self.folder = path.parent
         self.inputs = [InputFile(role, path.name, hashlib.sha256(content).hexdigest())]
         self._open = cache(open_workbook)  # both lists of one workbook come from the same bytes

@@ -22,6 +22,7 @@ from tally.domain.regex import regex
 from tally.domain.setting import Setting
 from tally.settings.keys import UNREAD, Key, choices_of, is_table, keys_of, reads_itself, sections_with
 from tally.settings.misplaced import merely_misplaced
+from tally.settings.said_once import plain_path
 
 MOST = 2_000_000_000
 EARLIEST, LATEST = 1949, 2199
@@ -68,13 +69,15 @@ class Table(dict[str, Any]):
 class Reader:
     """Reads the tables of one file and gathers problems; what is wrong is left out of what it returns.
 
-    `codes` replace the usual ones in a kind of file that has its own.
+    `codes` replace the usual ones in a kind of file that has its own. `mistyped` are the paths of lines that were no
+    TOML: whoever writes “7” does not mean by the quotation marks that this is a text.
     """
 
     def __init__(self, file: str, codes: Mapping[str, str] | None = None) -> None:
         self.file = file
         self.codes = codes or {}
         self.problems: list[Problem] = []
+        self.mistyped = frozenset[str]()
         self._top: Mapping[str, Key] = {}
         self._meant: set[str] = set()  # paths of keys that seem to be misspelt
 
@@ -191,12 +194,13 @@ class Reader:
 
     def _as_intended(self, key: Key, written: Any, path: str) -> Any:
         """Return people named in one text as several, a section of which there may be more as a list, 五 as 5."""
-        if key.setting.people and isinstance(written, str | list):
+        if (key.setting.people or key.setting.ending) and isinstance(written, str | list):
             texts = [written] if isinstance(written, str) else written
             people = [name.strip() for text in texts if isinstance(text, str) for name in _BETWEEN_NAMES.split(text)]
             people = people if people == texts else [*filter(None, people)] or people  # 甲一、
             alone = isinstance(written, str) and not _NOBODY.fullmatch(written)
-            if all(isinstance(text, str) for text in texts) and (alone or people != texts):
+            certain = all(name.endswith(key.setting.ending) for name in people)  # 副书记、镇长 is one person's
+            if certain and all(isinstance(text, str) for text in texts) and (alone or people != texts):
                 self.read_as(path, _shown(written), json.dumps(people, ensure_ascii=False))
                 return people
         if isinstance(written, dict) and get_origin(key.type) is tuple and is_table(get_args(key.type)[0]):
@@ -205,6 +209,10 @@ class Reader:
         if key.type is int and isinstance(written, str) and (number := number_in_words(written)):
             self.read_as(path, written, str(number))
             return number
+        quoted = isinstance(written, str) and not _is_of(key.type, written) and plain_path(path) in self.mistyped
+        if quoted and (value := _unquoted(written)) != UNREAD and _is_of(key.type, value):
+            self.read_as(path, f'"{written}"', _shown(value))
+            return value
         if key.setting.nth and type(written) is int and 0 < written < 100:
             self.read_as(path, str(written), meant := f"第{ordinal(written)}{key.setting.nth}")
             return meant
@@ -277,13 +285,20 @@ def _plain_word(text: str) -> str:
     return re.sub(r"[\s_‐–—−-]+", "-", unicodedata.normalize("NFKC", text).strip()).casefold()
 
 
+def _unquoted(text: str) -> Any:
+    """Return what a text would mean without its quotation marks, `UNREAD` where that is not certain."""
+    from tally.settings.mistyped import mended
+
+    if not text.isprintable() or len(text) > _LONGEST:
+        return UNREAD
+    return tomllib.loads(mended(f"value = {text}")[0]).get("value", UNREAD)
+
+
 def _as_meant(name: str, kind: Any, written: object) -> Message | None:
     """Return the line that would be right where only quotation marks are too many or missing, else None."""
     value: Any = None
-    if isinstance(written, str) and written.isprintable() and len(written) <= _LONGEST:
-        from tally.settings.mistyped import mended
-
-        value = tomllib.loads(mended(f"value = {written}")[0]).get("value", UNREAD)
+    if isinstance(written, str):
+        value = _unquoted(written)
     elif kind is str and not isinstance(written, list | dict):
         value = str(written)
     if value == UNREAD or isinstance(value, str) != (kind is str) or not _is_of(kind, value):

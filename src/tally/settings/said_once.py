@@ -45,6 +45,19 @@ def _is_of_the_key(reading: Problem) -> bool:
     return reading.place.endswith(str(reading.found.values.get("line")))
 
 
+def mistyped_paths(of_lines: Sequence[Problem]) -> frozenset[str]:
+    """Return the paths, each as `plain_path` spells it, of the statements that were no TOML and have been read."""
+    return frozenset(_key(one) for one in of_lines if one.code == _READ_AS)
+
+
+def plain_path(path: str) -> str:
+    """Return a path as both steps spell it: the first knows no ids, and quotes what is not English.
+
+    >>> plain_path("contest[2] (discipline).seats")
+    'contest[2].seats'
+    """
+    return re.sub(r' \(.*?\)|"', "", path)
+
+
 def _key(problem: Problem) -> str:
-    """Return the path in a place as both steps spell it: the first knows no ids, and quotes what is not English."""
-    return re.sub(r' \(.*?\)|"', "", "".join(problem.place.split(" › ")[1:2]))
+    return plain_path("".join(problem.place.split(" › ")[1:2]))

@@ -6,7 +6,7 @@ import datetime
 from collections.abc import Iterator, Mapping
 from typing import Any, get_args, get_origin
 
-from tally.ballots.rulings import RulingsFile
+from tally.ballots.rulings.rulings_file import RulingsFile
 from tally.before.appraise_file import Appraisal
 from tally.before.checkin import CheckIn
 from tally.before.credentials import Credentials

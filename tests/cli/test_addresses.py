@@ -12,8 +12,8 @@ import pytest
 from building import a_whole_folder, a_workbook, ballot_rows
 from running import tally
 from tally.api import count, load
-from tally.ballots.inspection import inspect_file
-from tally.ballots.paths import find_any_files, find_ballot_files
+from tally.ballots.files.paths import find_any_files, find_ballot_files
+from tally.ballots.inspection.files_seen import inspect_file
 from tally.counting.piles import read_piles
 from tally.records.verify import verify
 from tally.sheets.paths import SheetPath

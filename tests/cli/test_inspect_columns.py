@@ -10,7 +10,7 @@ import pytest
 
 from building import NAMES, a_folder, a_workbook
 from running import tally
-from tally.ballots import column_grid
+from tally.ballots.columnar import column_grid
 
 ROWS = [("票号", *NAMES), (1, "○", "×", "", "○"), (2, "×", "×", "○", "弃权"), (7, "○", "", "", "✓")]
 

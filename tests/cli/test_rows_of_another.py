@@ -11,7 +11,7 @@ from building import NAMES, a_folder, a_workbook
 from cli.test_numbers_followed import PER_FILE, counted
 from cli.test_one_way_on import codes
 from running import tally
-from tally.ballots.same_second import beyond_chance
+from tally.ballots.answers.same_second import beyond_chance
 
 pytestmark = pytest.mark.long
 

@@ -14,7 +14,7 @@ from PIL import Image, ImageDraw
 from drawn_ballots import Blank, blank_ballots
 from running import tally
 from scanning import as_pdf, scanned
-from tally.ballots.rulings import open_lines
+from tally.ballots.rulings.rulings_file import open_lines
 from tally.desk.doubts import questions
 from tally.domain.ruling import ReadAs
 from tally.folder.election import read_election

@@ -13,7 +13,7 @@ from openpyxl.styles import Font
 from building import HEADER, NAMES, TEN, a_folder, a_whole_folder, a_workbook, ballot_rows
 from ruling import ruling
 from running import tally
-from tally.ballots.filled_down import filled_down
+from tally.ballots.traces.filled_down import filled_down
 from tally.counting.slips.short_drags import short_drags
 from tally.counting.slips.twin_columns import twins
 from tally.counting.twice.equal_figures import are_no_chance

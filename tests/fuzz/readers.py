@@ -19,7 +19,7 @@ import atheris
 with atheris.instrument_imports(include=["tally"]):
     import tally
     from tally.ballots.matrix import read_matrix
-    from tally.ballots.rulings import read_rulings
+    from tally.ballots.rulings.rulings_file import read_rulings
     from tally.counting.canvass import canvass
     from tally.domain.problem import Problems
     from tally.folder.candidates import read_candidates

@@ -239,7 +239,7 @@ def test_abcvoting_instances_through_the_count(at: int, tmp_path: Path) -> None:
 )
 def test_inspect_says_what_every_file_is(source: Path) -> None:
     """Without any election: no file of a real election makes it stumble."""
-    from tally.ballots.inspection import inspect_file
+    from tally.ballots.inspection.files_seen import inspect_file
     from tally.sheets.paths import SheetPath
 
     seen = inspect_file(SheetPath(source))

@@ -16,7 +16,7 @@ from openpyxl.styles import Font, PatternFill
 from building import a_contest, a_workbook, an_election
 from refuse.layouts import BALLOTS, LAYOUTS, NAMES, matrix, names
 from tally.ballots.ballot_file import BallotFile, read_ballot_file
-from tally.ballots.rulings import read_rulings
+from tally.ballots.rulings.rulings_file import read_rulings
 from tally.domain.legend import Mark
 from tally.domain.problem import Severity
 from tally.sheets.paths import SheetPath

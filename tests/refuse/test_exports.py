@@ -83,7 +83,7 @@ def test_pabulib_kinds_of_vote(kind: str, code: str, tmp_path: Path) -> None:
 
 
 def test_inspect_knows_a_project_numbered_one(tmp_path: Path) -> None:
-    from tally.ballots.inspection import inspect_file
+    from tally.ballots.inspection.files_seen import inspect_file
     from tally.sheets.paths import SheetPath
 
     (tmp_path / "town.pb").write_text(PB, encoding="utf-8")

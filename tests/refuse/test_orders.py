@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from real.elections import an_election_of, counted, refused, votes
-from tally.ballots.inspection import inspect_file
+from tally.ballots.inspection.files_seen import inspect_file
 from tally.sheets.paths import SheetPath
 
 HEAD = """# FILE NAME: {name}

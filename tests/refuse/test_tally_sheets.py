@@ -18,7 +18,7 @@ from refuse.layouts import (
     teams_side_by_side,
 )
 from running import tally
-from tally.ballots.layouts.tally_blocks import blocks_of, team_above
+from tally.ballots.layouts.tallies.tally_blocks import blocks_of, team_above
 from tally.sheets.grid import grid_of_rows
 
 

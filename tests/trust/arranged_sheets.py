@@ -24,8 +24,8 @@ sys.path.insert(0, str(Path(__file__).parent.parent))
 import tally
 from cli.test_both_on_one_sheet import BALLOTS, PEOPLE, a_town
 from tally.ballots.ballot_file import read_ballot_file
-from tally.ballots.contests_seen import ballots_seen, contests_seen
-from tally.ballots.inspection import inspect_file
+from tally.ballots.inspection.contests_seen import ballots_seen, contests_seen
+from tally.ballots.inspection.files_seen import inspect_file
 from tally.counting.trial import trial_election
 from tally.domain.election import Election
 from tally.domain.legend import L1, Mark

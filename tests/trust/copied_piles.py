@@ -17,8 +17,8 @@ from typing import Any
 import numpy as np
 import numpy.typing as npt
 
-from tally.ballots.filled_down import filled_down
-from tally.ballots.untyped_column import untyped_columns
+from tally.ballots.traces.filled_down import filled_down
+from tally.ballots.traces.untyped_column import untyped_columns
 from tally.counting.patterns import Patterns, patterns_of
 from tally.counting.slips.change_point import change_point
 from tally.counting.slips.exchanged import ONCE_IN, Team, exchanged, of_one_sign

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tally.ballots.senders import senders_of, sent_twice
+from tally.ballots.answers.senders import senders_of, sent_twice
 from tally.sheets.grid import grid_of_rows
 
 

@@ -7,7 +7,7 @@ from collections.abc import Callable
 import numpy as np
 import pytest
 
-from tally.ballots.filled_down import Filled, filled_down
+from tally.ballots.traces.filled_down import Filled, filled_down
 from trust.copied_piles import Ballots, an_electorate, as_they_lie, in_heaps, the_line_first
 
 Habit = Callable[[Ballots, np.random.Generator], Ballots]

@@ -17,7 +17,7 @@ from hypothesis import strategies as st
 
 from building import NAMES, a_count, a_folder
 from tally.ballots.ballot_file import BallotFile
-from tally.ballots.columnar import Stretch
+from tally.ballots.columnar.column_file import Stretch
 from tally.counting import pieces as room
 from tally.counting.cutting import Piece, cut
 from tally.counting.pieces import PieceCount, PileCount, count_piece, count_text, joined

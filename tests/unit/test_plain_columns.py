@@ -10,10 +10,10 @@ import pyarrow.parquet as pq
 import pytest
 
 from building import NAMES, a_contest, an_election
-from tally.ballots import columnar
+from tally.ballots.columnar import column_file
 from tally.counting.piles import read_piles
 
-ROWS = columnar.LONG + 1
+ROWS = column_file.LONG + 1
 BLANK = dict.fromkeys(NAMES, "")
 USUAL = (
     {"另选他人1": "钱夏至", "另选他人1符号": "○"},
@@ -60,9 +60,9 @@ def test_it_is_the_same_by_either_way(
 ) -> None:
     file = a_file(tmp_path, nothing, odd, at)
     with monkeypatch.context() as patch:
-        patch.setattr(columnar, "plain_columns", lambda *_: None)
+        patch.setattr(column_file, "plain_columns", lambda *_: None)
         as_a_sheet = counted(file)
     assert bool(as_a_sheet[1]) == (odd in SAID)
     if odd in USUAL:
-        monkeypatch.delattr(columnar, "_of_sheet")  # the long way is not taken
+        monkeypatch.delattr(column_file, "_of_sheet")  # the long way is not taken
     assert counted(file) == as_a_sheet

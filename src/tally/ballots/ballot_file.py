@@ -7,17 +7,18 @@ from contextlib import suppress
 from itertools import chain
 from pathlib import Path
 
+from tally.ballots.answers.senders import Senders
 from tally.ballots.ballot_sheet import read_as, read_sheet
 from tally.ballots.by_hand.cover_figures import OnCover, of_the_hall
 from tally.ballots.by_hand.figures import Noted
 from tally.ballots.by_hand.labels import is_other_list
 from tally.ballots.by_hand.results import is_read, of_more_ballots
 from tally.ballots.by_hand.totals import not_their_own
-from tally.ballots.columnar import read_whole
+from tally.ballots.columnar.column_file import read_whole
 from tally.ballots.headings import COVER
 from tally.ballots.layouts.layout import Part, is_of
-from tally.ballots.layouts.tally_blocks import MOST_PILES, is_sum, sums_up, too_many_piles
-from tally.ballots.layouts.tally_sheet import without_sums
+from tally.ballots.layouts.tallies.tally_blocks import MOST_PILES, is_sum, sums_up, too_many_piles
+from tally.ballots.layouts.tallies.tally_sheet import without_sums
 from tally.ballots.notes.in_names import note_in_name
 from tally.ballots.notes.unused_text import Unused, beside_rulings, whole_sheet
 from tally.ballots.other_sheets import (
@@ -29,8 +30,7 @@ from tally.ballots.other_sheets import (
     votes_beside_ballots,
 )
 from tally.ballots.reading import Reading
-from tally.ballots.rulings import COLUMNS, holds_rulings
-from tally.ballots.senders import Senders
+from tally.ballots.rulings.rulings_file import COLUMNS, holds_rulings
 from tally.ballots.sheets_aside import against_the_piles
 from tally.ballots.unfollowed.routine_words import own_names
 from tally.domain.ballot import Batch

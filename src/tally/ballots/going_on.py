@@ -14,7 +14,7 @@ import numpy.typing as npt
 
 from tally.ballots.headings import BOOKKEEPING, COUNTING, folded
 from tally.ballots.layouts.layout import WITHIN, kind_of, stands
-from tally.ballots.layouts.names import headings_of_names
+from tally.ballots.layouts.lists.names import headings_of_names
 from tally.ballots.next_table import tables_abreast
 from tally.domain.election import Contest
 from tally.domain.problem import Problem

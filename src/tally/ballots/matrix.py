@@ -14,8 +14,6 @@ from tally.ballots.ballot_columns import BALLOT_COLUMNS
 from tally.ballots.ballot_numbers import check_numbers
 from tally.ballots.ballot_rows import ballot_rows, empty_rows, unmarked_rows, without_number
 from tally.ballots.doubtful_signs import doubtful_signs
-from tally.ballots.equal_ballots import row_of_each_ballot, several_in_one, with_equal_ballots
-from tally.ballots.filled_down import MOST, told_of_filling
 from tally.ballots.foot import ballots_above, unlabelled_sums
 from tally.ballots.headings import (
     SIGN,
@@ -23,18 +21,20 @@ from tally.ballots.headings import (
     Headings,
     read_headings,
 )
-from tally.ballots.number_order import put_back, said_by_number
+from tally.ballots.heaps.equal_ballots import row_of_each_ballot, several_in_one, with_equal_ballots
 from tally.ballots.other_signs import foreign_beside_names, foreign_signs, unread_marks
 from tally.ballots.remarks import Pile
 from tally.ballots.seen_otherwise import seen_otherwise
 from tally.ballots.singled_out import columns_put_out, greyed_reasons
-from tally.ballots.skipped_cells import behind_two_signs, skipped_cells
 from tally.ballots.sums_beside import sums_that_differ
 from tally.ballots.suspicion import struck_beside, suspicious
 from tally.ballots.team_column import teams_of
+from tally.ballots.traces.filled_down import MOST, told_of_filling
+from tally.ballots.traces.number_order import put_back, said_by_number
+from tally.ballots.traces.skipped_cells import behind_two_signs, skipped_cells
+from tally.ballots.traces.untouched_rows import approving_unticked, untouched_rows, without_idle_signs
+from tally.ballots.traces.untyped_column import told_of_untyped
 from tally.ballots.unsigned_names import unprovided
-from tally.ballots.untouched_rows import approving_unticked, untouched_rows, without_idle_signs
-from tally.ballots.untyped_column import told_of_untyped
 from tally.ballots.written_cells import (
     Rows,
     against_remarks,

@@ -10,7 +10,7 @@ from dataclasses import replace
 
 from tally.ballots.layouts.layout import WITHIN
 from tally.ballots.layouts.office_titles import OFFICE, office_in
-from tally.ballots.layouts.tally_blocks import blocks_of
+from tally.ballots.layouts.tallies.tally_blocks import blocks_of
 from tally.domain.regex import regex
 from tally.sheets.grid import Grid, Texts
 

@@ -17,7 +17,7 @@ import numpy.typing as npt
 from tally.ballots.foot import is_called_total
 from tally.ballots.layouts.arranging import cut
 from tally.ballots.layouts.layout import WITHIN, Setting, stands
-from tally.ballots.layouts.tally_blocks import Block, blocks_of
+from tally.ballots.layouts.tallies.tally_blocks import Block, blocks_of
 from tally.ballots.notes.unused_text import lines_read
 from tally.ballots.remarks import Pile
 from tally.ballots.which_layout import parts_of

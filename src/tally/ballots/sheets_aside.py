@@ -16,7 +16,7 @@ from tally.ballots.by_hand.loose_figures import loose_figures
 from tally.ballots.by_hand.results import is_of_an_earlier_vote, is_read
 from tally.ballots.by_hand.void import more_void
 from tally.ballots.by_hand.which_ballots import other_result, other_statements
-from tally.ballots.by_number import beside_numbers
+from tally.ballots.doubts.by_number import beside_numbers
 from tally.ballots.headings import COVER
 from tally.ballots.layouts.arranging import cut
 from tally.ballots.notes.in_names import withdrawn_in_list
@@ -34,7 +34,7 @@ from tally.ballots.other_sheets import (
 )
 from tally.ballots.reading import Reading
 from tally.ballots.remarks import Pile, notes_aside, void_already
-from tally.ballots.rulings import looks_like_rulings, not_called_rulings
+from tally.ballots.rulings.rulings_file import looks_like_rulings, not_called_rulings
 from tally.ballots.unfollowed.routine_words import own_names
 from tally.ballots.unfollowed.unread_words import OTHER_PAPERS, unread_words
 from tally.domain.ballot import Batch
@@ -70,7 +70,7 @@ def against_the_piles(reading: Reading, election: Election) -> list[Problem]:
 
         reading.problems += against_votes_across(grid, contest, reading.piles, election)
     if reading.counted:
-        from tally.ballots.more_elsewhere import more_elsewhere
+        from tally.ballots.doubts.more_elsewhere import more_elsewhere
 
         counted = {grid.sheet for grid in reading.counted if is_read(grid, reading.piles)}
         others = {grid.sheet: grid for grid in (*reading.counted, *reading.aside, *reading.figures)}

@@ -15,9 +15,9 @@ from tally.ballots.going_on import FIGURE, going_on_beside, last_ballot, last_co
 from tally.ballots.layouts.arranging import cut
 from tally.ballots.layouts.layout import WITHIN, Setting, best_contest, keys_of, kind_of
 from tally.ballots.layouts.like_figures import like_figures
+from tally.ballots.layouts.lists.names import headings_of_names
 from tally.ballots.layouts.long import headings_of
-from tally.ballots.layouts.names import headings_of_names
-from tally.ballots.layouts.tally_blocks import NUMBERS, blocks_of, number_said
+from tally.ballots.layouts.tallies.tally_blocks import NUMBERS, blocks_of, number_said
 from tally.ballots.other_tables import ballots_beside_figures, signs_beside_figures
 from tally.ballots.remarks import speaks_of_ballots
 from tally.ballots.tall_ballots import further_rows

@@ -12,8 +12,8 @@ import numpy as np
 
 from tally.ballots.layouts.arranging import cut, turned
 from tally.ballots.layouts.layout import WITHIN, kind_of
+from tally.ballots.layouts.lists.names import headings_of_names
 from tally.ballots.layouts.long import headings_of
-from tally.ballots.layouts.names import headings_of_names
 from tally.names.normalise import name_key
 from tally.names.titles import LONGEST
 from tally.names.unlike_names import is_like_a_name

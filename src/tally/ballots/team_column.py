@@ -6,9 +6,9 @@ from collections import defaultdict
 
 import numpy as np
 
-from tally.ballots.filled_down import MOST
 from tally.ballots.headings import folded
 from tally.ballots.other_team import WITHIN, team_called, teams_named
+from tally.ballots.traces.filled_down import MOST
 from tally.domain.ballot import Batch
 from tally.domain.regex import regex
 from tally.sheets.grid import Grid

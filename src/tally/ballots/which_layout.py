@@ -5,16 +5,16 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 
 from tally.ballots.ballot_columns import NUMBER_HEADING
-from tally.ballots.form_wording import in_a_forms_words
 from tally.ballots.layouts.exceptions import exceptions
-from tally.ballots.layouts.form import form
+from tally.ballots.layouts.forms.form import form
+from tally.ballots.layouts.forms.wording import in_a_forms_words
 from tally.ballots.layouts.layout import Layout, Part, Setting, hits, keys_of
+from tally.ballots.layouts.lists.names import names
 from tally.ballots.layouts.long import long
-from tally.ballots.layouts.names import names
 from tally.ballots.layouts.side_by_side import side_by_side
 from tally.ballots.layouts.stacked import all_transposed, stacked
 from tally.ballots.layouts.table import matrix
-from tally.ballots.layouts.tally_sheet import tally_sheet
+from tally.ballots.layouts.tallies.tally_sheet import tally_sheet
 from tally.ballots.layouts.three_columns import three_columns
 from tally.ballots.layouts.whole_tables import whole_tables
 from tally.ballots.not_void import without_noes

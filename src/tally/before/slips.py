@@ -13,8 +13,8 @@ from dataclasses import replace
 from pathlib import Path
 
 from tally.ballots.ballot_numbers import number_key
-from tally.ballots.paths import SUFFIXES
-from tally.ballots.rulings import Rulings
+from tally.ballots.files.paths import SUFFIXES
+from tally.ballots.rulings.rulings_file import Rulings
 from tally.before.groups import given_twice
 from tally.before.recommend_file import FILE, Form, Recommendation
 from tally.before.recommend_posts import Post

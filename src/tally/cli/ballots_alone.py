@@ -17,7 +17,7 @@ from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, error, errors_among, refuse, warning
 
 if TYPE_CHECKING:
-    from tally.ballots.contests_seen import ContestSeen
+    from tally.ballots.inspection.contests_seen import ContestSeen
     from tally.sheets.paths import SheetPath
 
 _PART_THEM = say("党委、纪委的候选人在一张表里的，分成两张工作表，叫“党委委员”“纪委委员”，--seats 各写一个数")
@@ -72,10 +72,10 @@ def ballots_alone(
     was meant; T353 (without any), T101 seats that nobody gave, T125 another number of them than of contests,
     T126 signs that the usual legend does not know, T924 a file that is still open.
     """
-    from tally.ballots.contests_seen import ballots_seen, contests_seen, signs_seen, two_spellings
-    from tally.ballots.inspection import inspect_file
-    from tally.ballots.paths import find_any_files, still_open
-    from tally.ballots.unsure_people import unsure_people
+    from tally.ballots.files.paths import find_any_files, still_open
+    from tally.ballots.inspection.contests_seen import ballots_seen, contests_seen, signs_seen, two_spellings
+    from tally.ballots.inspection.files_seen import inspect_file
+    from tally.ballots.inspection.unsure_people import unsure_people
     from tally.counting.trial import trial_election
     from tally.domain.bodies import BODIES
     from tally.domain.legend import L1

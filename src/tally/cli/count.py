@@ -195,7 +195,7 @@ def count_place(
     engine: Engine,
 ) -> None:
     """Count one place's ballots, which a second entry must agree with, and write its partial count."""
-    from tally.ballots.paths import open_elsewhere
+    from tally.ballots.files.paths import open_elsewhere
     from tally.counting.piles import Scope, refuse_errors
     from tally.domain.check_code import canonical
     from tally.records.atomic import write_atomically

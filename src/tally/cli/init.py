@@ -68,7 +68,7 @@ def command(
         tally init 柳溪镇 --congress 5 --entitled 152 --present 148 --seats 7,5
         tally init 柳溪镇 --from ballots.xlsx --seats 7,5
     """
-    from tally.ballots.unread_files import unread_rulings
+    from tally.ballots.files.unread_files import unread_rulings
     from tally.cli.ballots_alone import Line, ballots_alone
     from tally.desk.starter import write_starter
     from tally.documents.scaffold import scaffold, write_scaffold
@@ -169,7 +169,7 @@ def _copied(files: Sequence[SheetPath], directory: Path) -> dict[str, Path]:
 
     Raises `Problems` (T327) where one would take the place of another.
     """
-    from tally.ballots.paths import of_one_name
+    from tally.ballots.files.paths import of_one_name
 
     there, named = directory.resolve(), {one.file.name: one.file for one in files}
     refuse(of_one_name(one.file, named[one.file.name]) for one in files if named[one.file.name] != one.file)
@@ -178,7 +178,7 @@ def _copied(files: Sequence[SheetPath], directory: Path) -> dict[str, Path]:
 
 def _rulings(files: Collection[Path]) -> dict[str, Path]:
     """Return the rulings that go with ballot files: those beside them, or here above them, which a trial followed."""
-    from tally.ballots.rulings import FILE
+    from tally.ballots.rulings.rulings_file import FILE
 
     below = any(file.resolve().is_relative_to(Path.cwd()) for file in files if isinstance(file, Path))
     homes = [*(file.parent for file in files), *([Path()] if below else [])]

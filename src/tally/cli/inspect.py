@@ -44,8 +44,8 @@ def command(
     """
     if draft is not None and election is not None:
         raise MisuseError(say("--draft 和 --election 只用一个"), "--draft")
-    from tally.ballots.inspection import inspect_file
-    from tally.ballots.paths import find_any_files
+    from tally.ballots.files.paths import find_any_files
+    from tally.ballots.inspection.files_seen import inspect_file
     from tally.counting.inspected import inspect_files
     from tally.documents import election_draft, inspection_page
     from tally.documents.scaffold import write_scaffold

@@ -51,8 +51,8 @@ def command(
     """
     if out is not None and Path(out).suffix.lower() != ".xlsx":
         raise MisuseError(say("要写成 {endings}", endings=".xlsx"), "--out")
-    from tally.ballots.left_out import rival_sheets
-    from tally.ballots.paths import open_elsewhere
+    from tally.ballots.files.left_out import rival_sheets
+    from tally.ballots.files.paths import open_elsewhere
     from tally.documents import reconciliation
     from tally.documents.ballot_sheets import write_new
     from tally.double_entry.compare import compare

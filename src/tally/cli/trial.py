@@ -21,7 +21,7 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error, refuse, warning
 
 if TYPE_CHECKING:
-    from tally.ballots.contests_seen import ContestSeen
+    from tally.ballots.inspection.contests_seen import ContestSeen
     from tally.counting.canvass import Canvass
     from tally.counting.engine import Engine
     from tally.domain.count import Count

@@ -11,7 +11,7 @@ from itertools import islice
 from tally.ballots.ballot_columns import NUMBER_HEADING
 from tally.ballots.ballot_file import read_ballot_file
 from tally.ballots.ballot_numbers import number_key
-from tally.ballots.columnar import read_block, read_head
+from tally.ballots.columnar.column_file import read_block, read_head
 from tally.counting.cutting import Piece
 from tally.counting.pieces import PileCount
 from tally.counting.seen_numbers import MOST_TEXTS, doubles, texts_in

@@ -9,7 +9,7 @@ from __future__ import annotations
 import numpy as np
 import numpy.typing as npt
 
-from tally.ballots.filled_down import is_sorted
+from tally.ballots.traces.filled_down import is_sorted
 from tally.counting.patterns import Order
 from tally.domain.ballot import Marks
 from tally.domain.legend import Mark

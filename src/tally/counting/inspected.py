@@ -7,7 +7,7 @@ from contextlib import suppress
 from dataclasses import replace
 from functools import cache
 
-from tally.ballots.inspection import FileSeen, inspect_file
+from tally.ballots.inspection.files_seen import FileSeen, inspect_file
 from tally.counting.piles import Scope, read_piles
 from tally.domain.election import Election
 from tally.domain.problem import Problems, Severity

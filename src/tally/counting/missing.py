@@ -13,10 +13,10 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
 from pathlib import PurePosixPath
 
+from tally.ballots.files.paths import ballot_files_beside
+from tally.ballots.files.versions import called
 from tally.ballots.notes.unused_text import Unused
-from tally.ballots.paths import ballot_files_beside
 from tally.ballots.suspicion import LISTED_AT_MOST
-from tally.ballots.versions import called
 from tally.counting.entered import SHOWN_AT_MOST, Entered, first_few, numbers_lacking, without_a_number
 from tally.counting.series import (
     NUMERAL,

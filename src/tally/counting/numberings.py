@@ -12,7 +12,7 @@ from itertools import chain, pairwise
 import numpy as np
 
 from tally.ballots.ballot_numbers import number_key
-from tally.ballots.several_numbers import numbers_named
+from tally.ballots.heaps.several_numbers import numbers_named
 from tally.counting.gaps import LAST_DIGITS, MOST_IN_A_ROW
 from tally.counting.seen_numbers import FEW, Numbers, doubles
 

@@ -12,7 +12,7 @@ from zlib import crc32
 import numpy as np
 import numpy.typing as npt
 
-from tally.ballots.number_order import number_order
+from tally.ballots.traces.number_order import number_order
 from tally.domain.ballot import Batch, Marks
 from tally.domain.frozen import frozen
 from tally.domain.legend import Mark

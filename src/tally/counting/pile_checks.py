@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
-from tally.ballots.rulings import Rulings
+from tally.ballots.rulings.rulings_file import Rulings
 from tally.counting.cutting import Piece
 from tally.counting.duplicates import numbers_given_twice
 from tally.counting.identities import identity_problems

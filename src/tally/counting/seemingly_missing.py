@@ -10,8 +10,8 @@ from collections.abc import Iterable, Sequence
 from pathlib import PurePosixPath
 from unicodedata import normalize
 
-from tally.ballots.paths import ballot_files_beside
-from tally.ballots.versions import called
+from tally.ballots.files.paths import ballot_files_beside
+from tally.ballots.files.versions import called
 from tally.counting.entered import Entered, first_few, numbers_lacking, without_a_number
 from tally.counting.gaps import LAST_DIGITS, MOST_IN_A_ROW, gaps, overlaps
 from tally.counting.numberings import numberings, of_every_ballot, with_the_unnumbered

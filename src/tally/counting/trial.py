@@ -10,8 +10,8 @@ from dataclasses import replace
 from datetime import date
 from pathlib import Path
 
-from tally.ballots.contests_seen import ContestSeen
 from tally.ballots.guessing.people import candidates_named
+from tally.ballots.inspection.contests_seen import ContestSeen
 from tally.domain.election import Attendance, Contest, Election, Method, Waiver
 from tally.domain.kinds import Stage
 from tally.domain.legend import Legend

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
-from tally.ballots.rulings import FILE as RULINGS
+from tally.ballots.rulings.rulings_file import FILE as RULINGS
 from tally.desk.ballots_file import typed_now
 from tally.desk.desk import FIRST
 from tally.desk.typing_doubts import typing_doubts

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from tally.ballots.rulings import read_rulings
+from tally.ballots.rulings.rulings_file import read_rulings
 from tally.documents.sources import OUT
 from tally.records import journal
 

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from tally.ballots.rulings import FILE
+from tally.ballots.rulings.rulings_file import FILE
 from tally.domain.message import say
 from tally.domain.problem import Problems, error, refuse
 from tally.records.atomic import write_atomically

@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from tally.ballots.rulings import SHEET, open_lines, read_rulings
+from tally.ballots.rulings.rulings_file import SHEET, open_lines, read_rulings
 from tally.desk.desk import FIRST
 from tally.domain.election import Election
 from tally.domain.ruling import Ruling

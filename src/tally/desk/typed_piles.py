@@ -8,7 +8,7 @@ from itertools import chain
 from typing import TYPE_CHECKING
 
 from tally.ballots.matrix import read_matrix
-from tally.ballots.rulings import read_rulings
+from tally.ballots.rulings.rulings_file import read_rulings
 from tally.counting.canvass import canvass, void_before_counting
 from tally.counting.doubtful import waiting_ballots
 from tally.counting.missing import with_collected

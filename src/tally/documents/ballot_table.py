@@ -19,13 +19,13 @@ import numpy as np
 from tally.ballots.ballot_columns import NUMBER_HEADING
 from tally.ballots.ballot_file import read_ballot_file
 from tally.ballots.by_hand.results import is_read
+from tally.ballots.files.left_out import rival_sheets
+from tally.ballots.files.paths import still_open
+from tally.ballots.files.versions import other_versions
 from tally.ballots.headings import read_headings
-from tally.ballots.left_out import rival_sheets
 from tally.ballots.notes.other_occasion import in_other_folders
 from tally.ballots.notes.unused_text import Unused
-from tally.ballots.paths import still_open
-from tally.ballots.rulings import left_behind
-from tally.ballots.versions import other_versions
+from tally.ballots.rulings.rulings_file import left_behind
 from tally.documents.ballot_workbook import refuse_unfit, write_workbook
 from tally.domain.ballot import Batch
 from tally.domain.election import Contest, Election

@@ -8,9 +8,9 @@ import json
 from collections.abc import Mapping, Sequence, Set
 from datetime import date
 
-from tally.ballots.contests_seen import ContestSeen, ballots_seen, contests_seen, signs_seen
 from tally.ballots.exports.ranked import PROFILE as RANKS
-from tally.ballots.inspection import FileSeen
+from tally.ballots.inspection.contests_seen import ContestSeen, ballots_seen, contests_seen, signs_seen
+from tally.ballots.inspection.files_seen import FileSeen
 from tally.documents.templates import environment
 from tally.domain.message import say
 from tally.domain.problem import Problems, error

@@ -11,8 +11,8 @@ from typing import TYPE_CHECKING
 
 from tally.ballots.ballot_columns import NUMBER_HEADING, REMARK_HEADING, VOID_HEADING, VOID_WORDS
 from tally.ballots.headings import HINTS, SIGN, WRITE_IN
-from tally.ballots.rulings import COLUMNS as RULING_COLUMNS
-from tally.ballots.rulings import SHEET as RULINGS
+from tally.ballots.rulings.rulings_file import COLUMNS as RULING_COLUMNS
+from tally.ballots.rulings.rulings_file import SHEET as RULINGS
 from tally.documents.ballot_sheets import cell_value, sheet_title
 from tally.documents.entry_cover import add_cover
 from tally.documents.printed_sheets import dress, print_on_a4, print_side_by_side

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from tally.ballots.inspection import FileSeen, PartSeen, SheetSeen
+from tally.ballots.inspection.files_seen import FileSeen, PartSeen, SheetSeen
 from tally.domain.message import Message, Translate, say
 
 LAYOUTS: Mapping[str, Message] = {

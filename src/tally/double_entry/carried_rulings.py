@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 
 from tally.ballots.ballot_numbers import number_key
-from tally.ballots.rulings import COLUMNS
+from tally.ballots.rulings.rulings_file import COLUMNS
 from tally.domain.ruling import Ruling, names_pile
 from tally.double_entry.entry import Typed
 from tally.folder.columns import read_rows

@@ -11,8 +11,8 @@ from dataclasses import replace
 from pathlib import Path, PurePath
 
 from tally.ballots.ballot_file import AGREEMENT
+from tally.ballots.files.paths import SUFFIXES
 from tally.ballots.headings import COVER
-from tally.ballots.paths import SUFFIXES
 from tally.domain.election import Election, InputFile
 from tally.domain.frozen import frozen
 from tally.domain.problem import Problems

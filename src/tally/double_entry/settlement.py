@@ -13,10 +13,10 @@ from tally.ballots.ballot_columns import (
 )
 from tally.ballots.headings import WRITE_IN, folded
 from tally.ballots.layouts.layout import Setting
-from tally.ballots.layouts.tally_sheet import tally_sheet
+from tally.ballots.layouts.tallies.tally_sheet import tally_sheet
 from tally.ballots.matrix import read_matrix
 from tally.ballots.remarks import says_blank
-from tally.ballots.rulings import read_rulings
+from tally.ballots.rulings.rulings_file import read_rulings
 from tally.counting.positions import of_ballots, of_figures
 from tally.domain.ballot import Batch
 from tally.domain.count import Tallied

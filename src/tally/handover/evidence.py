@@ -9,8 +9,8 @@ from pathlib import Path, PureWindowsPath
 from tempfile import TemporaryDirectory
 from zipfile import ZipFile
 
-from tally.ballots.paths import SUFFIXES
-from tally.ballots.rulings import SHEETS
+from tally.ballots.files.paths import SUFFIXES
+from tally.ballots.rulings.rulings_file import SHEETS
 from tally.domain.election import Election
 from tally.domain.frozen import frozen
 from tally.domain.problem import Problems, place

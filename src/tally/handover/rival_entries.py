@@ -14,7 +14,7 @@ from itertools import islice
 from pathlib import Path
 from typing import cast
 
-from tally.ballots.rulings import SHEETS
+from tally.ballots.rulings.rulings_file import SHEETS
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, Severity, errors_among, place, warning

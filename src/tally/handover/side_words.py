@@ -12,7 +12,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
-from tally.ballots.rulings import holds_rulings
+from tally.ballots.rulings.rulings_file import holds_rulings
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, info
 from tally.handover.counted_books import further_sheets

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any
 
-from tally.ballots.paths import open_elsewhere
+from tally.ballots.files.paths import open_elsewhere
 from tally.counting.canvass import Canvass, canvass_counts, preconditions, void_before_counting
 from tally.counting.engine import Engine, here
 from tally.counting.piles import Counted, Scope, Watch, read_piles, refuse_errors

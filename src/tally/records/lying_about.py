@@ -11,8 +11,8 @@ from contextlib import suppress
 from filecmp import cmp
 from pathlib import Path
 
-from tally.ballots.paths import SUFFIXES
-from tally.ballots.versions import called
+from tally.ballots.files.paths import SUFFIXES
+from tally.ballots.files.versions import called
 from tally.domain.count import AnyPile
 from tally.domain.election import Election
 from tally.domain.message import say

@@ -10,9 +10,9 @@ from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from typing import Any
 
+from tally.ballots.answers.senders import sent_twice
 from tally.ballots.ballot_file import BallotFile, read_ballot_file
 from tally.ballots.by_hand.which_ballots import other_result
-from tally.ballots.senders import sent_twice
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, Severity, warning

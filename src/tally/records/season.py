@@ -16,9 +16,9 @@ from pathlib import Path
 from platform import node
 from typing import Any
 
+from tally.ballots.files.paths import SUFFIXES, open_elsewhere
 from tally.ballots.notes.unused_text import Unused, beside_candidates
-from tally.ballots.paths import SUFFIXES, open_elsewhere
-from tally.ballots.rulings import left_in_folder, read_rulings
+from tally.ballots.rulings.rulings_file import left_in_folder, read_rulings
 from tally.counting.canvass import FOR_PEOPLE
 from tally.counting.engine import Engine, Load, here, run
 from tally.domain.command_line import argument

@@ -9,9 +9,9 @@ from contextlib import suppress
 from functools import cache
 from typing import Any
 
+from tally.ballots.files.versions import added_though_retyped
 from tally.ballots.notes.other_occasion import added_on_trial, in_other_folders
 from tally.ballots.other_team import teams_named
-from tally.ballots.versions import added_though_retyped
 from tally.counting.canvass import Canvass
 from tally.counting.entered import Entered
 from tally.counting.seemingly_missing import seemingly_missing

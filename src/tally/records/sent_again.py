@@ -11,7 +11,7 @@ from pathlib import Path
 from zipfile import ZipFile
 from zlib import crc32
 
-from tally.ballots.paths import SUFFIXES
+from tally.ballots.files.paths import SUFFIXES
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning

@@ -12,8 +12,8 @@ from collections.abc import Iterator, Sequence
 from contextlib import suppress
 
 from tally.ballots.by_hand.totals import of_no_ballots
-from tally.ballots.column_grid import as_grid
-from tally.ballots.columnar import LONG
+from tally.ballots.columnar.column_file import LONG
+from tally.ballots.columnar.column_grid import as_grid
 from tally.counting.cutting import Piece
 from tally.counting.pieces import PieceCount, count_piece
 from tally.domain.count import Tallied

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from pathlib import PurePath
 from unicodedata import normalize
 
-from tally.ballots.paths import SUFFIXES
+from tally.ballots.files.paths import SUFFIXES
 from tally.domain.regex import regex
 from tally.records.printed_values import PrintedValue
 

@@ -10,8 +10,8 @@ from pathlib import Path
 from tally.ballots.ballot_columns import NUMBER_HEADING
 from tally.ballots.ballot_file import SCANNED_PAGES
 from tally.ballots.headings import COVER, NEVER_READ
-from tally.ballots.rulings import FILE, open_lines, read_rulings
-from tally.ballots.rulings import SHEET as RULINGS
+from tally.ballots.rulings.rulings_file import FILE, open_lines, read_rulings
+from tally.ballots.rulings.rulings_file import SHEET as RULINGS
 from tally.documents.ballot_sheets import sheet_title
 from tally.domain.election import Contest, Election
 from tally.domain.message import say

@@ -14,8 +14,8 @@ from tally.ballots.ballot_columns import NUMBER_HEADING, REMARK_HEADING, VOID_HE
 from tally.ballots.ballot_file import SCANNED_PAGES
 from tally.ballots.headings import SIGN, WRITE_IN
 from tally.ballots.remarks import BLANK_BALLOT
-from tally.ballots.rulings import PICTURE, UNSURE
-from tally.ballots.rulings import SHEET as RULINGS
+from tally.ballots.rulings.rulings_file import PICTURE, UNSURE
+from tally.ballots.rulings.rulings_file import SHEET as RULINGS
 from tally.documents.entry_workbook import open_entry
 from tally.documents.workbooks import fit, keep_text, workbook_bytes
 from tally.domain.election import Contest, Election

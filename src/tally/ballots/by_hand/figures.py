@@ -39,7 +39,7 @@ from tally.ballots.hand_spellings import (
 )
 from tally.ballots.headings import COVER, folded
 from tally.ballots.layouts.layout import kind_of
-from tally.ballots.layouts.tally_blocks import IN_STROKES
+from tally.ballots.layouts.tallies.tally_blocks import IN_STROKES
 from tally.ballots.remarks import Cell
 from tally.domain.election import Contest
 from tally.domain.frozen import frozen

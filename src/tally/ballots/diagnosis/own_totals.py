@@ -11,7 +11,7 @@ from dataclasses import replace
 import numpy as np
 
 from tally.ballots.layouts.layout import kind_of, stands
-from tally.ballots.layouts.tally_blocks import votes_column
+from tally.ballots.layouts.tallies.tally_blocks import votes_column
 from tally.ballots.statistics import ballots_head
 from tally.domain.election import Contest
 from tally.domain.message import say

@@ -9,7 +9,6 @@ from collections.abc import Container, Mapping, Sequence
 
 import numpy as np
 
-from tally.ballots.equal_ballots import ballots_of_rows, withheld
 from tally.ballots.exports.choices import Choices, Values, left_out, plain_choices, pool, ranked_choices, which
 from tally.ballots.exports.headed_columns import (
     Headed,
@@ -30,6 +29,7 @@ from tally.ballots.exports.unprofiled import (
 )
 from tally.ballots.foot import Rows, without_foot
 from tally.ballots.headings import without_column
+from tally.ballots.heaps.equal_ballots import ballots_of_rows, withheld
 from tally.ballots.layouts.arranging import Matrix
 from tally.ballots.layouts.layout import (
     ABSTAIN,

@@ -8,10 +8,10 @@ from typing import Any
 
 import numpy as np
 
-from tally.ballots.equal_ballots import MOST_BALLOTS
 from tally.ballots.exports.choices import which
 from tally.ballots.exports.columns_of_marks import read_by_profile
 from tally.ballots.exports.sections import known_people, not_these, other_number, stranger
+from tally.ballots.heaps.equal_ballots import MOST_BALLOTS
 from tally.ballots.layouts.arranging import Matrix
 from tally.ballots.layouts.layout import ABSTAIN, APPROVE, Part, Setting
 from tally.ballots.suspicion import each

@@ -13,15 +13,15 @@ from collections.abc import Mapping, Sequence
 
 import numpy as np
 
-from tally.ballots.equal_ballots import ballots_of_rows, withheld
 from tally.ballots.exports.choices import left_out, pool, which
 from tally.ballots.exports.columns_of_marks import column_called, read_by_profile
 from tally.ballots.exports.headed_columns import heading_row
 from tally.ballots.foot import without_foot
 from tally.ballots.headings import double_column, folded
+from tally.ballots.heaps.equal_ballots import ballots_of_rows, withheld
 from tally.ballots.layouts.arranging import Matrix
 from tally.ballots.layouts.layout import ABSTAIN, APPROVE, WITHIN, Part, Setting, keys_of, kind_of, last_filled
-from tally.ballots.layouts.tally_blocks import blocks_of
+from tally.ballots.layouts.tallies.tally_blocks import blocks_of
 from tally.ballots.suspicion import each, suspicious
 from tally.domain.election import Contest
 from tally.domain.message import say

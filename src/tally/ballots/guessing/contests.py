@@ -36,13 +36,13 @@ from tally.ballots.headings import (
     row_sums,
 )
 from tally.ballots.layouts.arranging import cut, turned
-from tally.ballots.layouts.form_margins import row_of_questions
+from tally.ballots.layouts.forms.margins import row_of_questions
 from tally.ballots.layouts.layout import WITHIN, kind_of
-from tally.ballots.layouts.listed_names import names_in
+from tally.ballots.layouts.lists.listed_names import names_in
+from tally.ballots.layouts.lists.names import headings_of_names
 from tally.ballots.layouts.long import headings_of
-from tally.ballots.layouts.names import headings_of_names
 from tally.ballots.layouts.office_titles import OFFICE, office_in, offices_by_row
-from tally.ballots.layouts.tally_blocks import blocks_of
+from tally.ballots.layouts.tallies.tally_blocks import blocks_of
 from tally.ballots.layouts.three_headings import ANSWERS, heading_lines
 from tally.ballots.office_prefixes import PREFIXED
 from tally.ballots.which_layout import in_usual_words

@@ -18,9 +18,9 @@ from tally.ballots.headings import (
     COUNTING,
     folded,
 )
-from tally.ballots.layouts.form_ticks import are_votes
+from tally.ballots.layouts.forms.ticks import are_votes
 from tally.ballots.layouts.layout import WITHIN, kind_of
-from tally.ballots.layouts.listed_names import names_in
+from tally.ballots.layouts.lists.listed_names import names_in
 from tally.ballots.layouts.office_titles import OFFICE
 from tally.domain.election import Contest
 from tally.domain.regex import regex

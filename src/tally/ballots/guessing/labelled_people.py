@@ -9,8 +9,8 @@ import numpy as np
 
 from tally.ballots.layouts.layout import WITHIN
 from tally.ballots.layouts.office_titles import OFFICE
-from tally.ballots.layouts.tally_blocks import Block
-from tally.ballots.layouts.team_pile import candidates_of
+from tally.ballots.layouts.tallies.tally_blocks import Block
+from tally.ballots.layouts.tallies.team_pile import candidates_of
 from tally.domain.regex import regex
 from tally.names.normalise import normalise
 from tally.sheets.grid import Grid

@@ -12,7 +12,7 @@ from tally.ballots.ballot_numbers import in_short, number_key, unlike_numbers
 from tally.ballots.foot import above_foot, ballots_above
 from tally.ballots.headings import WRITE_IN, double_column, folded, unheaded
 from tally.ballots.layouts.arranging import Matrix, spread
-from tally.ballots.layouts.form_numbers import rival_numbers
+from tally.ballots.layouts.forms.numbering import rival_numbers
 from tally.ballots.layouts.layout import (
     WITHIN,
     Part,
@@ -22,7 +22,7 @@ from tally.ballots.layouts.layout import (
     kind_of,
     last_filled,
 )
-from tally.ballots.layouts.named_amiss import LOOK_THEM_UP, approved_unnamed, misnumbered, strayed
+from tally.ballots.layouts.lists.named_amiss import LOOK_THEM_UP, approved_unnamed, misnumbered, strayed
 from tally.ballots.layouts.office_titles import titled
 from tally.ballots.suspicion import each, suspicious
 from tally.ballots.unfollowed.unread_columns import unused_columns

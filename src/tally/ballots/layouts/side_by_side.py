@@ -23,7 +23,7 @@ from tally.ballots.layouts.layout import (
     rows_naming,
     stands,
 )
-from tally.ballots.layouts.names import names
+from tally.ballots.layouts.lists.names import names
 from tally.ballots.layouts.office_titles import titled
 from tally.ballots.layouts.table import matrix
 from tally.ballots.layouts.three_columns import three_columns

@@ -8,10 +8,10 @@ from dataclasses import replace
 import numpy as np
 
 from tally.ballots.layouts.arranging import cut, turned
-from tally.ballots.layouts.form import form
+from tally.ballots.layouts.forms.form import form
 from tally.ballots.layouts.layout import WITHIN, Part, Setting
+from tally.ballots.layouts.lists.names import names
 from tally.ballots.layouts.long import long
-from tally.ballots.layouts.names import names
 from tally.ballots.layouts.office_titles import titled
 from tally.ballots.layouts.side_by_side import against_their_offices, side_by_side
 from tally.ballots.layouts.table import matrix, transposed

@@ -28,7 +28,7 @@ from tally.ballots.layouts.layout import (
     rows_naming,
     stands,
 )
-from tally.ballots.layouts.tally_blocks import MOST_ABREAST, too_many_abreast
+from tally.ballots.layouts.tallies.tally_blocks import MOST_ABREAST, too_many_abreast
 from tally.ballots.layouts.three_headings import ANSWERS
 from tally.ballots.matrix import is_mark
 from tally.ballots.suspicion import each, suspicious

@@ -16,8 +16,8 @@ from tally.ballots.layouts.arranging import cut
 from tally.ballots.layouts.layout import WITHIN, Part, Setting, kind_of
 from tally.ballots.layouts.office_titles import committees_in, titled
 from tally.ballots.layouts.stacked import INSIDE
-from tally.ballots.layouts.tally_blocks import blocks_of
-from tally.ballots.layouts.tally_sheet import tally_sheet
+from tally.ballots.layouts.tallies.tally_blocks import blocks_of
+from tally.ballots.layouts.tallies.tally_sheet import tally_sheet
 from tally.domain.election import Contest
 from tally.domain.regex import regex
 from tally.sheets.grid import Grid

@@ -15,16 +15,16 @@ from operator import itemgetter
 import numpy as np
 
 from tally.ballots.addresses import masked, without_addresses
+from tally.ballots.answers.senders import TOOK
 from tally.ballots.ballot_columns import NUMBER_HEADING, REMARK_HEADING
 from tally.ballots.foot import is_called_total
 from tally.ballots.form_headings import ACCOUNT
 from tally.ballots.headings import HINTS, NEVER_READ, folded, is_write_in
 from tally.ballots.layouts.layout import kind_of
-from tally.ballots.layouts.tally_blocks import blocks_of, is_label
+from tally.ballots.layouts.tallies.tally_blocks import blocks_of, is_label
 from tally.ballots.notes.plain_rows import standing_out
 from tally.ballots.remarks import BLANK_BALLOT, Pile
-from tally.ballots.rulings import COLUMNS, PICTURE, holds_rulings
-from tally.ballots.senders import TOOK
+from tally.ballots.rulings.rulings_file import COLUMNS, PICTURE, holds_rulings
 from tally.ballots.unfollowed.routine_words import HELP, ON_THE_FORM, VERDICTS, own_names
 from tally.ballots.weighty_words import UNDOES, shortened, weight
 from tally.domain.election import Election

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 import numpy as np
 
-from tally.ballots.filled_down import in_heaps
+from tally.ballots.traces.filled_down import in_heaps
 from tally.counting.heaps import is_sort_key
 from tally.domain.ballot import Marks
 from tally.domain.legend import Mark

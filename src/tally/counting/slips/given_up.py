@@ -6,7 +6,7 @@ from collections import defaultdict
 from collections.abc import Iterator
 from math import perm
 
-from tally.ballots.filled_down import ONCE_IN
+from tally.ballots.traces.filled_down import ONCE_IN
 from tally.domain.ballot import Batch, Choice
 from tally.domain.legend import Mark
 

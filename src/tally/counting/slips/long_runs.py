@@ -14,7 +14,7 @@ from math import comb, perm, prod
 
 import numpy as np
 
-from tally.ballots.filled_down import ONCE_IN, in_heaps
+from tally.ballots.traces.filled_down import ONCE_IN, in_heaps
 from tally.counting.heaps import lie_together
 from tally.counting.patterns import order_of
 from tally.domain.ballot import Marks

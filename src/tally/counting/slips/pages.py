@@ -9,7 +9,7 @@ from itertools import accumulate
 import numpy as np
 
 from tally.ballots.ballot_numbers import in_short
-from tally.ballots.filled_down import filled_down
+from tally.ballots.traces.filled_down import filled_down
 from tally.counting.slips.twin_columns import told_of_twins
 from tally.domain.ballot import Batch
 from tally.domain.election import Contest

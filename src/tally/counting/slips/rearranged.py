@@ -15,7 +15,7 @@ from itertools import groupby, islice
 import numpy as np
 import numpy.typing as npt
 
-from tally.ballots.filled_down import in_heaps
+from tally.ballots.traces.filled_down import in_heaps
 from tally.counting.heaps import is_sort_key
 from tally.domain.ballot import Marks
 from tally.domain.legend import Mark

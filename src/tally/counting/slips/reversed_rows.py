@@ -11,7 +11,7 @@ from math import perm
 
 import numpy as np
 
-from tally.ballots.filled_down import MOST, ONCE_IN, in_heaps
+from tally.ballots.traces.filled_down import MOST, ONCE_IN, in_heaps
 from tally.domain.ballot import Marks
 from tally.domain.legend import Mark
 

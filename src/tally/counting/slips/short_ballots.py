@@ -12,7 +12,7 @@ from math import perm
 
 import numpy as np
 
-from tally.ballots.filled_down import ONCE_IN
+from tally.ballots.traces.filled_down import ONCE_IN
 from tally.domain.ballot import Batch, Choice
 from tally.domain.legend import Mark
 

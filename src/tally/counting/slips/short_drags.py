@@ -14,7 +14,7 @@ from math import comb, perm
 
 import numpy as np
 
-from tally.ballots.filled_down import MOST, ONCE_IN, in_heaps
+from tally.ballots.traces.filled_down import MOST, ONCE_IN, in_heaps
 from tally.domain.ballot import Batch, Marks
 from tally.domain.legend import Mark
 

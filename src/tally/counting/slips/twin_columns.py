@@ -13,7 +13,7 @@ from math import comb, factorial, prod
 
 import numpy as np
 
-from tally.ballots.filled_down import MOST
+from tally.ballots.traces.filled_down import MOST
 from tally.domain.ballot import Batch, Marks
 from tally.domain.election import Contest
 from tally.domain.legend import Mark

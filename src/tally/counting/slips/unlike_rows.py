@@ -11,7 +11,7 @@ from collections.abc import Iterator, Sequence
 import numpy as np
 import numpy.typing as npt
 
-from tally.ballots.filled_down import MOST, in_heaps
+from tally.ballots.traces.filled_down import MOST, in_heaps
 from tally.counting.heaps import beside_heaps, is_sort_key, lie_together
 from tally.counting.patterns import Order, order_of
 from tally.counting.positions import of_ballots

@@ -11,7 +11,7 @@ from itertools import filterfalse, pairwise
 import numpy as np
 
 from tally.ballots.ballot_numbers import number_key
-from tally.ballots.number_order import number_order
+from tally.ballots.traces.number_order import number_order
 from tally.counting.patterns import MARKS_KEPT
 from tally.counting.slips.change_point import lying_apart
 from tally.counting.slips.choices import Choices

@@ -11,10 +11,10 @@ from collections.abc import Iterator, Sequence
 from itertools import chain
 from pathlib import PurePosixPath
 
+from tally.ballots.files.versions import called
 from tally.ballots.layouts.layout import is_of
-from tally.ballots.layouts.tally_blocks import COUNTED_AGAIN
+from tally.ballots.layouts.tallies.tally_blocks import COUNTED_AGAIN
 from tally.ballots.other_team import in_one_spelling, teams_named
-from tally.ballots.versions import called
 from tally.counting.pieces import PileCount
 from tally.counting.seen_numbers import doubles
 from tally.counting.twice.counted_again import is_nearer, of_one_size

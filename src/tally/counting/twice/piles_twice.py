@@ -7,7 +7,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 
 from tally.ballots.layouts.layout import is_of
-from tally.ballots.number_order import said_by_number
+from tally.ballots.traces.number_order import said_by_number
 from tally.counting.patterns import Order, Patterns
 from tally.counting.pieces import PileCount
 from tally.counting.twice.contained_copy import contained_copies

@@ -15,7 +15,7 @@ from typing import Any
 
 from tally.ballots.ballot_file import read_ballot_file
 from tally.ballots.ballot_numbers import in_short
-from tally.ballots.paths import find_ballot_files
+from tally.ballots.files.paths import find_ballot_files
 from tally.counting.canvass import Canvass
 from tally.counting.kernel import count
 from tally.counting.patterns import KEPT, Order, patterns_of

@@ -14,9 +14,9 @@ from pathlib import Path
 from typing import Any
 
 from tally.ballots.ballot_file import read_ballot_file
-from tally.ballots.paths import SUFFIXES
-from tally.ballots.rulings import FILE as RULINGS
-from tally.ballots.versions import called
+from tally.ballots.files.paths import SUFFIXES
+from tally.ballots.files.versions import called
+from tally.ballots.rulings.rulings_file import FILE as RULINGS
 from tally.domain.count import Tallied
 from tally.domain.election import Election
 from tally.domain.message import say

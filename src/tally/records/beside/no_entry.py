@@ -7,7 +7,7 @@ from contextlib import suppress
 from itertools import chain
 from pathlib import Path
 
-from tally.ballots.versions import UNDERSTOOD
+from tally.ballots.files.versions import UNDERSTOOD
 from tally.domain.problem import Problems
 from tally.domain.regex import regex
 from tally.sheets.workbook import open_workbook

@@ -17,7 +17,7 @@ from tally.ballots.by_hand.results import REMEDY
 from tally.ballots.layouts.layout import kind_of
 from tally.ballots.other_team import teams_named
 from tally.ballots.remarks import speaks_of_ballots
-from tally.ballots.rulings import looks_like_rulings
+from tally.ballots.rulings.rulings_file import looks_like_rulings
 from tally.ballots.unfollowed.pointed_notes import of_a_ballot
 from tally.domain.election import Contest
 from tally.domain.message import say

@@ -10,7 +10,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
-from tally.ballots.rulings import FILE as RULINGS
+from tally.ballots.rulings.rulings_file import FILE as RULINGS
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning

@@ -12,10 +12,10 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
-from tally.ballots.paths import still_open
-from tally.ballots.rulings import SHEETS
-from tally.ballots.unread_files import unread_ballots, unread_rulings
-from tally.ballots.versions import later_versions, other_versions
+from tally.ballots.files.paths import still_open
+from tally.ballots.files.unread_files import unread_ballots, unread_rulings
+from tally.ballots.files.versions import later_versions, other_versions
+from tally.ballots.rulings.rulings_file import SHEETS
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, Severity, warning
@@ -68,7 +68,7 @@ def superseded(
         problems += unread_ballots(election, files, named) if more else ()
         problems += renumbered_rulings(folder, record)
         if parts := [(file["path"], file["sheet"]) for file in entries if file.get("sheet")]:
-            from tally.ballots.left_out import left_out
+            from tally.ballots.files.left_out import left_out
 
             problems += left_out(election, parts, lambda: piles_of(record, election))
     if more or saved_above(folder, files) or (election and election.previous):

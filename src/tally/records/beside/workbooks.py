@@ -7,8 +7,8 @@ from contextlib import suppress
 from math import inf
 from pathlib import Path
 
-from tally.ballots.paths import SUFFIXES
-from tally.ballots.rulings import SHEETS
+from tally.ballots.files.paths import SUFFIXES
+from tally.ballots.rulings.rulings_file import SHEETS
 from tally.domain.problem import Problems
 from tally.domain.regex import regex
 from tally.folder.election import FILE as ELECTION

@@ -8,10 +8,10 @@ from collections.abc import Container, Iterator, Sequence
 from dataclasses import replace
 from typing import Any
 
-from tally.ballots.layouts.tally_blocks import COUNTED_AGAIN
-from tally.ballots.rulings import FILE, left_in_folder, read_rulings
-from tally.ballots.versions import called
-from tally.ballots.words_of_rulings import left_over
+from tally.ballots.files.versions import called
+from tally.ballots.layouts.tallies.tally_blocks import COUNTED_AGAIN
+from tally.ballots.rulings.rulings_file import FILE, left_in_folder, read_rulings
+from tally.ballots.rulings.words_of_rulings import left_over
 from tally.counting.canvass import Canvass, canvass_counts, preconditions, void_before_counting
 from tally.counting.duplicates import cells_named_twice
 from tally.counting.pieces import PileCount

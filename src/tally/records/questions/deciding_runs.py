@@ -8,7 +8,7 @@ from dataclasses import replace
 from itertools import chain, islice
 from math import isqrt
 
-from tally.ballots.filled_down import MOST
+from tally.ballots.traces.filled_down import MOST
 from tally.counting.canvass import Canvass, ContestResult
 from tally.counting.slips.change_point import change_point
 from tally.counting.slips.long_runs import long_runs

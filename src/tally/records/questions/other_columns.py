@@ -9,7 +9,7 @@ from itertools import islice
 
 import numpy as np
 
-from tally.ballots.filled_down import MOST
+from tally.ballots.traces.filled_down import MOST
 from tally.counting.canvass import Canvass, ContestResult, Pile
 from tally.counting.slips.rearranged import Figures, as_meant, rearranged
 from tally.domain.count import Count

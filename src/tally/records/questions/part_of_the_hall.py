@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from tally.ballots.ballot_numbers import in_short
-from tally.ballots.layouts.tally_blocks import is_sum
+from tally.ballots.layouts.tallies.tally_blocks import is_sum
 from tally.ballots.other_team import ANOTHER_BOX, teams_named
 from tally.counting.canvass import Canvass, Pile
 from tally.counting.seen_numbers import doubles

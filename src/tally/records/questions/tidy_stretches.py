@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator, Sequence
 
-from tally.ballots.filled_down import MOST
+from tally.ballots.traces.filled_down import MOST
 from tally.counting.canvass import Canvass, ContestResult
 from tally.counting.patterns import order_of
 from tally.counting.slips.change_point import constant_from_the_top

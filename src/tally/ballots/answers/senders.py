@@ -1,0 +1,135 @@
+"""Who handed in the answers of an on-line form (提交者), and whether somebody did so twice, or without a vote."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import field
+
+from tally.ballots.answers.same_second import Answer, answer_of, beyond_chance
+from tally.ballots.form_headings import ACCOUNT, NUMBERED, noted_columns
+from tally.ballots.headings import folded
+from tally.domain.election import Standing
+from tally.domain.frozen import frozen
+from tally.domain.message import say
+from tally.domain.problem import Problem, warning
+from tally.domain.regex import regex
+from tally.names.normalise import name_key
+from tally.sheets.grid import Grid
+
+ONCE = say("一个人交了两次的，由监票人决定算哪一次，删去另一行")
+_NOBODY = r"^\W*$|匿名|[游访]客|未登录|^微信用户$|空\W|^(?!1\d\d\*{4}\d{4}$).*\*|anonym"  # 138****1234 is somebody
+_SENDS = regex("提交|投票|微信|昵称|用户|手机|代表")  # 姓名 alone may head the candidates
+_A_GUEST = regex("[游访]客|未登录")
+_NAMED, _MOST = 6, 20_000  # rows
+_TYPISTS = 4  # more who each answered once are electors, however often another did
+COUNTING = frozenset({*NUMBERED, "序号", "编号", "票号"})
+TOOK = regex("用时|所用时间|时长|开始时间|starttime")
+_TIMED = regex("用时|时间|时长|time")
+_TO_THE_SECOND, _IN_A_ROW = r"\d:\d\d:(?!00)\d\d", 3
+
+
+@frozen
+class Senders:
+    """A column of accounts on a sheet of some contests' ballots: where it is, and the address of each account's row.
+
+    The ballot is secret: accounts are compared, and never shown or kept.
+    """
+
+    place: str
+    contests: frozenset[str]
+    rows: Mapping[str, str]
+    by_time: bool = False  # there is no account: an answer is known by all its cells
+    guests: tuple[str, ...] = ()  # addresses of the rows that came from somebody who had not signed in
+    answers: Mapping[Answer, str] = field(default_factory=dict)  # by time: each row alone
+
+
+def accounts(grid: Grid) -> Iterator[tuple[int, dict[int, str]]]:
+    """Yield each column of a form's export that says who answered, with the accounts by row; none where few people
+    typed all of it."""
+    headings = [*map(folded, grid.row_texts(0))]
+    exported = noted_columns(headings)
+    for column, heading in enumerate(headings):
+        sends = ACCOUNT.fullmatch(heading) and (exported or _SENDS.search(heading))
+        texts = grid.column_texts(column, 1) if sends else []
+        bare = enumerate(("".join(text.split()) for text in texts), 1)
+        who = {row: text for row, text in bare if not re.search(_NOBODY, text)}
+        if 2 * len(times := Counter(who.values())) > len(who) or [*times.values()].count(1) > _TYPISTS:
+            yield column, who
+
+
+def senders_of(grid: Grid, contests: Iterable[str]) -> list[Senders]:
+    """Return the columns of accounts on a sheet that holds ballots of these contests."""
+    of = frozenset(contests)
+    return [
+        Senders(
+            grid.place(0, column),
+            of,
+            {text: grid.address(row) for row, text in who.items()},
+            guests=_guests(grid, column),
+        )
+        for column, who in accounts(grid)
+    ] or [Senders(grid.place(0, 0), of, rows, by_time=True, answers=_answers(grid)) for rows in [_timed(grid)] if rows]
+
+
+def _guests(grid: Grid, column: int) -> tuple[str, ...]:
+    return tuple(grid.address(row) for row, text in enumerate(grid.column_texts(column, 1), 1) if _A_GUEST.search(text))
+
+
+def _timed(grid: Grid) -> dict[str, str]:
+    """Return the address of each answer by its cells, where these tell the second it came in and how long it took.
+
+    Where they tell only the second, two typists may share one: so a row is known together with the two that follow.
+    """
+    headings = [*map(folded, grid.row_texts(0))]
+    run = 1 if any(map(TOOK.search, headings)) else _IN_A_ROW
+    if grid.rows > _MOST or not any(map(_TIMED.search, headings)):
+        return {}
+    told = [at for at, heading in enumerate(headings) if heading not in COUNTING]
+    rows = ["\n".join(grid.text(row, at) for at in told) for row in range(grid.rows)]
+    answers = {"\n".join(rows[row : row + run]): grid.address(row) for row in range(1, grid.rows)}
+    second = _TO_THE_SECOND if run > 1 else r"\d:\d\d:\d\d"
+    return {cells: address for cells, address in answers.items() if len({*re.findall(second, cells)}) >= run}
+
+
+def _answers(grid: Grid) -> dict[Answer, str]:
+    told = [at for at, heading in enumerate(grid.row_texts(0)) if folded(heading) not in COUNTING]
+    rows = ((row, answer_of([grid.text(row, at) for at in told])) for row in range(1, grid.rows))
+    return {answer: grid.address(row) for row, answer in rows if answer}
+
+
+def sent_twice(columns: Iterable[Senders]) -> Iterator[Problem]:
+    """Warn once of each sheet in which accounts answer for a contest again that did so in an earlier one (T886)."""
+    first: dict[tuple[str, str], str] = {}
+    answered: dict[frozenset[str], dict[Answer, str]] = {}
+    told = set()
+    for column in columns:
+        sheet, earlier = column.place.rpartition(" › ")[0], answered.setdefault(column.contests, {})
+        where = {who: first.setdefault((key, who), sheet) for key in sorted(column.contests) for who in column.rows}
+        again = [(row, where[who]) for who, row in column.rows.items() if where[who] != sheet]
+        again = again or [(column.answers[one], earlier[one]) for one in beyond_chance(column.answers, earlier)]
+        earlier |= dict.fromkeys(column.answers, sheet)
+        if again and sheet not in told:
+            told.add(sheet)
+            facts = {"count": len(again), "other": again[0][1], "rows": tuple(row for row, _ in again[:_NAMED])}
+            found = say("有{count}行的提交者在 {other} 里也交过，都已计入：{rows}", **facts)
+            if column.by_time:
+                found = say("至少{count}行在 {other} 里也有，连时间都相同，都已计入：{rows}", **facts)
+            yield warning("T886", column.place, found, ONCE)
+
+
+def without_a_vote(columns: Iterable[Senders], roster: Mapping[str, Sequence[Standing]] | None) -> Iterator[Problem]:
+    """Warn of answers from people who are not on the roster, or barred by it, where most senders are on it (T886)."""
+    for column in columns:
+        if roster and not column.by_time:
+            listed = {row: roster.get(name_key(who), ()) for who, row in column.rows.items()}
+            listed |= dict.fromkeys(column.guests if 2 * len(column.guests) < len(listed) else (), ())
+            rows = [row for row, people in listed.items() if not any(one.eligible for one in people)]
+            if 0 < 2 * len(rows) < len(listed):
+                found = say(
+                    "有{count}行的提交者不在名册上，或没有选举权，都已计入：{rows}",
+                    count=len(rows),
+                    rows=(*rows[:_NAMED],),
+                )
+                yield warning("T886", column.place, found, say("不是选举人的票，不要录入；是选举人的，不用改"))

@@ -1,0 +1,1 @@
+"""Ballots in files that are stored by column: Parquet and Arrow."""

@@ -1,0 +1,1 @@
+"""Which files and sheets are meant by what people name, and which ones are thereby left out."""

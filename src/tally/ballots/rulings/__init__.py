@@ -1,0 +1,1 @@
+"""What the scrutineers decided about doubtful ballots (裁定), as people write it down."""

@@ -30,6 +30,7 @@ from tally.counting.series import (
 )
 from tally.domain.election import Contest, Election
 from tally.domain.message import NOTHING, Message, say
+from tally.domain.numerals import in_series
 from tally.domain.problem import Problem, error, info, place
 from tally.rules.meeting import voted
 
@@ -161,7 +162,8 @@ def _clues(
     if not lacking:
         return NOTHING
     files = [*dict.fromkeys(pile.name.partition(" › ")[0] for pile in piles)]
-    given = tuple(say("{file} {count}张", file=at, count=count) for at, count in _sizes(contest, piles, others).items())
+    sizes = _sizes(contest, piles, others)
+    given = tuple(say("{file} {count}张", file=at, count=sizes[at]) for at in in_series(sizes, str))
     if lacking < 0:
         return say("核对有没有重复的选票：{files}；", files=first_few(given))
     known = {*map(called, files)}
@@ -176,7 +178,9 @@ def _clues(
     if sheets := [one.place for one in unused if one.sheet and _names_candidates(one, election)]:
         more = say("{sheets} 写着候选人，没有计入；{more}", sheets=first_few(sheets), more=more)
     beside -= {*others}
-    more = say("没有给出 {files}；{more}", files=first_few(sorted(beside)), more=more) if beside else more
+    more = (
+        say("没有给出 {files}；{more}", files=first_few(in_series(sorted(beside), str)), more=more) if beside else more
+    )
     if numbers and (bare := without_a_number(election, piles)):
         more = say("已录入的有{count}张没有自己的票号，可能就在其中，不要再录一遍；{more}", count=bare, more=more)
     more = say("没有票号{numbers}；{more}", numbers=first_few(numbers), more=more) if numbers else more

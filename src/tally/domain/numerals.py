@@ -3,12 +3,17 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Callable, Iterable
+from typing import TypeVar
+
+T = TypeVar("T")
 
 _ONES = ("", *"一二三四五六七八九")
 _TENS = ("", "十", *(f"{digit}十" for digit in _ONES[2:]))
 _NUMBERS = {ten + one: 10 * tens + ones for tens, ten in enumerate(_TENS) for ones, one in enumerate(_ONES)}
 _PLAIN = str.maketrans("壹贰叁肆伍陆柒捌玖拾佰仟两〇", "一二三四五六七八九十百千二零")
 _WORDS = "零〇一二两三四五六七八九十百千壹贰叁肆伍陆柒捌玖拾佰仟"
+_NUMERAL = r"[一二三四五六七八九十]{1,3}|\d{1,9}"
 _COUNTED = rf"(?<![第每{_WORDS}])[{_WORDS}]{{1,8}}(?=[张票人名]|$)"
 _BLANK = rf"[(（_＿]+\s*([\d{_WORDS}]{{1,8}})\s*[)）_＿]+(?=[张票人名])"
 _MEASURE_BEFORE = r"[(（][张人名][)）](?=[:：\s]*\d)"
@@ -37,6 +42,25 @@ def ordinal(number: int) -> str:
     ('五', '十', '十二', '二十一')
     """
     return _TENS[number // 10] + _ONES[number % 10]
+
+
+def in_series(things: Iterable[T], name: Callable[[T], str]) -> list[T]:
+    """Return things as people count them off, those together whose names differ in numbers alone. Files are
+    read by code point, which puts 三 before 二 and 10 before 9.
+
+    >>> in_series(["一组", "三组", "二组"], str), in_series(["10号", "9号"], str)
+    (['一组', '二组', '三组'], ['9号', '10号'])
+    >>> in_series(["三组", "流动", "二组"], str)
+    ['二组', '三组', '流动']
+    """
+    series: dict[str, int] = {}
+
+    def rank(thing: T) -> tuple[int, list[int]]:
+        called = name(thing)
+        numbers = [int(one) if one.isdecimal() else number_in_words(one) for one in re.findall(_NUMERAL, called)]
+        return series.setdefault(re.sub(_NUMERAL, "#", called), len(series)), numbers
+
+    return sorted(things, key=rank)
 
 
 def in_digits(text: str) -> str:

@@ -11,6 +11,7 @@ from enum import Enum
 
 from tally.domain.frozen import frozen
 from tally.domain.message import NOTHING, Message, Translate
+from tally.domain.numerals import in_series
 
 SHOWN, FEW = 3, 5  # places of one cause that are shown; a few are all shown
 
@@ -94,7 +95,7 @@ def leading(problems: Iterable[Problem]) -> list[Problem]:
 
 
 def causes(problems: Iterable[Problem]) -> list[Cause]:
-    """Gather problems by their cause, in the order in which the causes were met.
+    """Gather problems by their cause, in the order in which the causes were met; the files of each as people count.
 
     >>> from tally.domain.message import say
     >>> unread = [error("T339", place("a", cell), say("“1”"), say("○")) for cell in ("B2", "C2")]
@@ -105,7 +106,11 @@ def causes(problems: Iterable[Problem]) -> list[Cause]:
     for problem in problems:
         mended_by = str(problem.remedy) or problem.found.template
         found.setdefault((problem.severity, problem.code, problem.rule, mended_by), []).append(problem)
-    return [Cause(tuple(gathered)) for gathered in found.values()]
+    return [Cause(tuple(in_series(gathered, _file))) for gathered in found.values()]
+
+
+def _file(problem: Problem) -> str:
+    return problem.place.partition(_STEP)[0]
 
 
 _STEP = " › "

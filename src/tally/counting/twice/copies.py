@@ -18,7 +18,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property
-from itertools import combinations, starmap
+from itertools import combinations
 from math import comb, factorial, prod
 
 import numpy as np
@@ -28,7 +28,7 @@ from tally.counting.patterns import KEPT, Groups, Order, Patterns
 from tally.counting.twice.even_deal import TEAMS, too_alike
 from tally.counting.twice.out_of_step import in_step
 from tally.counting.twice.pasted_across import met_again
-from tally.counting.twice.row_for_row import row_for_row
+from tally.counting.twice.row_for_row import FEWEST, FEWEST_LEFT, row_for_row
 from tally.counting.twice.similar_piles import abreast, in_crowds, keys, meeting_in_place, sharing, windows
 from tally.domain.frozen import frozen
 
@@ -95,15 +95,16 @@ def find_copies(parts: Sequence[Mapping[str, Patterns]]) -> list[Copy]:
 
 
 def _in_the_same_rows(parts: Sequence[Mapping[str, Patterns]], pairs: int) -> Iterator[Copy]:
-    """Yield parts that agree row for row: in one contest, or in all, a row of each taken for one ballot."""
+    """Yield parts that agree row for row: in one contest, or in all, a row of each taken for one ballot. A
+    handful of rows is never refused: ways of laying ballots that nobody here knows may bring that about."""
     for (first, one), (second, other) in combinations(enumerate(parts), 2) if len(parts) <= TEAMS else ():
         views = [(one[contest].order, other[contest].order) for contest in sorted({*one} & {*other})]
         if len(views) > 1:
             mine, theirs = map(abreast, zip(*views, strict=True))
             views.append((mine[: len(theirs)], theirs[: len(mine)]))
-        for same in starmap(row_for_row, views):
+        for same in (row_for_row(*view, FEWEST_LEFT) for view in views):
             if same.once_in and (evidence := _log2(same.once_in**2, (pairs * len(views)) ** 2)) >= SAID:
-                yield Copy(first, second, same.agree, evidence, same.rows)
+                yield Copy(first, second, same.agree, evidence if same.agree >= FEWEST else SAID, same.rows)
 
 
 def _sorted_anew(parts: Sequence[Mapping[str, Patterns]], pairs: int) -> Iterator[Copy]:

@@ -18,7 +18,7 @@ from tally.counting.patterns import MARKS_KEPT, Order
 from tally.domain.frozen import frozen
 
 _WHOLE, _OTHER = 2, 6  # one over the share of each thing tried: ½ + ⅙ + ⅙ + ⅙
-_FEWEST = 8  # ballots that agree
+FEWEST, FEWEST_LEFT = 8, 4  # ballots that agree; where they only raise a question, at either end of a pile
 _CHANGES = 4  # of pattern from row to row, more than heaps would have
 _LAGS = 16  # rows after which a pile that was laid by some rule repeats itself
 
@@ -32,8 +32,8 @@ class SameRows:
     once_in: int = 0
 
 
-def row_for_row(one: Order, other: Order) -> SameRows:
-    """Return the rows of the `other` pile that speak most for a copy.
+def row_for_row(one: Order, other: Order, left: int = FEWEST) -> SameRows:
+    """Return the rows of the `other` pile that speak most for a copy; at one of its ends, `left` or more.
 
     >>> pile = np.array([*map(int, format(0xB7E151628A, "b"))], dtype=np.uint32)
     >>> row_for_row(pile, pile).once_in > 10**11, row_for_row(np.sort(pile), np.sort(pile)).once_in
@@ -43,13 +43,13 @@ def row_for_row(one: Order, other: Order) -> SameRows:
     same, turned = ((mine[:rows] == other[:rows]).tolist() for mine in (one, one[::-1]))
     begin, end = (sum(takewhile(bool, side)) for side in (same, same[::-1]))
     found = SameRows()
-    for stretch, agree, share in (
-        (range(rows), sum(same), _WHOLE),
-        (range(rows), sum(turned), _OTHER),
-        (range(begin), begin, _OTHER),
-        (range(rows - end, rows), end, _OTHER),
+    for stretch, agree, share, fewest in (
+        (range(rows), sum(same), _WHOLE, FEWEST),
+        (range(rows), sum(turned), _OTHER, FEWEST),
+        (range(begin), begin, _OTHER, left),
+        (range(rows - end, rows), end, _OTHER, left),
     ):
-        if agree >= _FEWEST and 3 * agree > 2 * len(stretch) and _is_no_heap(other, stretch):
+        if agree >= fewest and 3 * agree > 2 * len(stretch) and _is_no_heap(other, stretch):
             chance = agreeing(np.concatenate([one[:rows], other[:rows]]), other[stretch])
             once_in = 1 // (share * _at_least(agree, len(stretch), chance))
             found = max(found, SameRows(stretch, agree, once_in), key=lambda some: some.once_in)

@@ -11,7 +11,7 @@ from tally.ballots.ballot_columns import TIMES_HEADING, UNSURE_TIMES, times_of
 from tally.ballots.foot import Rows
 from tally.ballots.headings import BOOKKEEPING, NEVER_READ, NOTES, Headings, folded
 from tally.ballots.heaps.heap_sizes import MOST_KINDS, MOSTLY, SORTED, doubted_sizes
-from tally.ballots.heaps.mixed_heaps import some_of_a_heap, written_on_some
+from tally.ballots.heaps.mixed_heaps import some_of_a_heap, void_for_some, written_on_some
 from tally.ballots.heaps.several_numbers import A_HEAP, several_numbers
 from tally.ballots.suspicion import each
 from tally.ballots.team_column import teams_of
@@ -80,7 +80,7 @@ def with_equal_ballots(grid: Grid, headings: Headings, rows: Rows, batch: Batch)
     said += [info("T320", where, say("“{heading}”一列读作张数", heading=heading.strip()))] if unsure else []
     said += doubted_sizes(grid, column, rows, batch, times, teams_of(grid, headings.row, batch))
     said += some_of_a_heap(grid, headings.remark, rows, times)
-    said += written_on_some(grid, headings, rows, times)
+    said += (*written_on_some(grid, headings, rows, times), *void_for_some(grid, headings, rows, times))
     if len(several) > SORTED and np.array_equal(times, (batch.marks == Mark.APPROVE).sum(axis=0)):
         found = say("每一行的张数都恰是这一行赞成的人数，却当作同样的票计入了")
         said.append(warning("T857", where, found, say("是每张票选了几人的，表头改为“已选”")))

@@ -15,7 +15,10 @@ from tally.domain.text_width import quoted
 from tally.sheets.grid import Grid
 
 _COUNTED = regex(r"[(（](\d{1,3})[张票]?[)）]|^[○〇√]{2,}$")
+_SO_MANY = regex(r"(?<![第每\d])([\d一两二三四五六七八九十]{1,3})\s*张")
+_ELSEWHERE = regex("已|另起|单列|见")
 _NAMED = 8  # rows
+_A_ROW_EACH = say("把不一样的票另起一行，两行各写自己的张数")
 _SOME = regex(
     r"^(?!.*(?:已|另起|单列|见))\W*(?:其中|内?含|内)?[只仅]?有?\s*([\d一两二三四五六七八九十]{1,3})\s*[张票](?![没未不])\w{0,2}(?:另选|(?<=[只仅]有.张)写了(?![“‘]))"
 )
@@ -37,7 +40,24 @@ def some_of_a_heap(grid: Grid, remarks: int | None, rows: Rows, times: Rows) -> 
 
 
 def _how_many(remark: str) -> int:
-    return min(int(some) if some.isdecimal() else number_in_words(some) for some in _SOME.findall(remark))
+    return min(map(_number, _SOME.findall(remark)))
+
+
+def _number(text: str) -> int:
+    return int(text) if text.isdecimal() else number_in_words(text)
+
+
+def void_for_some(grid: Grid, headings: Headings, rows: Rows, times: Rows) -> Iterator[Problem]:
+    """Warn of a heap that is void as a whole, while its remark speaks of fewer ballots (T885)."""
+    void, remarks = headings.of_ballot.get("void"), headings.remark
+    if void is None or remarks is None:
+        return
+    noted = grid.told(lambda text: _SO_MANY.search(text) and not _ELSEWHERE.search(text))
+    chosen = noted[grid.codes[remarks, rows]] & ~grid.blank()[grid.codes[void, rows]] & (times > 1)
+    for row, ballots in zip(rows[chosen].tolist()[:_NAMED], times[chosen].tolist(), strict=False):
+        if 0 < sum(map(_number, _SO_MANY.findall(text := grid.text(row, remarks)))) < ballots:
+            found = say("备注写着“{text}”，这一行的{count}张却都按无效票计", text=quoted(text), count=ballots)
+            yield warning("T885", grid.place(row, remarks), found, _A_ROW_EACH)
 
 
 def written_on_some(grid: Grid, headings: Headings, rows: Rows, times: Rows) -> Iterator[Problem]:
@@ -47,4 +67,4 @@ def written_on_some(grid: Grid, headings: Headings, rows: Rows, times: Rows) -> 
         for row, ballots in zip(rows[noted].tolist()[:_NAMED], times[noted].tolist(), strict=False):
             if (said := _COUNTED.search(text := grid.text(row, column))) and int(said[1] or len(said[0])) < ballots:
                 found = say("这里写着“{text}”，这一行的每一张却都算上了另选他人", text=quoted(text))
-                yield warning("T885", grid.place(row, column), found, say("把不一样的票另起一行，两行各写自己的张数"))
+                yield warning("T885", grid.place(row, column), found, _A_ROW_EACH)

@@ -14,7 +14,7 @@ from tally.domain.message import NOTHING, Message, say
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from tally.domain.election import Election
+    from tally.domain.election import Contest, Election
     from tally.domain.kinds import Kind
     from tally.domain.problem import Problem
     from tally.rules.book import RuleBook
@@ -69,6 +69,7 @@ def command(
         raise typer.Exit(1)
 
 
+_NAMED = 40  # candidates; a longer list is read with `tally candidates`
 Verdict = tuple[dict[str, Any], Message]
 
 
@@ -123,8 +124,19 @@ def _of_election(given: str | None, console: Console) -> list[Verdict]:
         margin = contest_surplus(book, election, contest)
         waived = election.waived(margin.rule, contest.id) is not None
         required = surplus_is_required(book, election, contest)
-        verdicts.append(_verdict(contest.id, contest.office, margin, waived=waived, required=required))
+        verdict, sentence = _verdict(contest.id, contest.office, margin, waived=waived, required=required)
+        verdicts.append((verdict, _with_names(sentence, contest)))
     return verdicts
+
+
+def _with_names(sentence: Message, contest: Contest) -> Message:
+    """Name who was counted: any word may be a name, so only a reader sees that one of them is nobody."""
+    from tally.rules.candidate_surplus import still_standing
+
+    names = tuple(who.name for who in still_standing(contest))
+    return (
+        say("{sentence}\n  算作候选人的：{names}", sentence=sentence, names=names) if len(names) <= _NAMED else sentence
+    )
 
 
 def _doubts(election: Election, book: RuleBook) -> Iterator[Problem]:

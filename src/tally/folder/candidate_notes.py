@@ -42,6 +42,9 @@ _DESCRIBES = regex(
     "|学[历士位]|[本专正副]科|大[专学]|研究生|[硕博]士|现役|退[役伍]|转业|代表|得票|另选|同名|[分主]管|负责|年轻|[0-9]后"
     r"|优秀|先进|模范|合格|通过|同意|正常|在[职编岗]|班子|[考审][察查核]|^[\W\d]*(无|是|参选)?$"
 )
+_NOT_HERE = regex(  # these hold the words of posts and units, and describe nobody
+    "[不未没](?!婚|脱产|[满足到][0-9一二三四五六七八九十]{2})|^[已拟]?调(?![研解整])|^[只仅][选参作]"
+)
 _ATTENDS = regex(
     r"已?([签报]?到会?|出席|参会|领票)|(因[病事公])?([请病事]假|缺席)|[初高]中|中专|小学|[农牧渔]民|工人|教师|医生"
 )
@@ -87,7 +90,7 @@ def puts_in_doubt(note: str) -> bool:
         return False
     if _LEAVES.search(note) or _DENIES.search(note) or _FAILS.fullmatch(note) or surely_bars(note):
         return True
-    return not (_DESCRIBES.search(note) or _ATTENDS.fullmatch(note))
+    return bool(_NOT_HERE.search(note)) or not (_DESCRIBES.search(note) or _ATTENDS.fullmatch(note))
 
 
 def unread_notes(table: Table, rows: Sequence[Row]) -> list[tuple[str, ...]]:

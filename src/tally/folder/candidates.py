@@ -83,7 +83,7 @@ def read_candidates(table: Table, leaders: Sequence[str] = (), kind: Kind = Kind
     places = tuple(table.place(row.number, row.columns["name"]) for row in rows)
     candidates, namesakes = _told_apart([_candidate(row) for row in rows], places)
     problems += [*namesakes, *traces([row["name"] for row in rows], places)]
-    problems += _of_the_other_body(table, rows, kind)
+    problems += [*_of_the_other_body(table, rows, kind)] or _proposed_for_the_other(table, rows, kind)
     asked = {problem.place for problem in problems if problem.severity is not Severity.INFO}
     problems += [one for one in unlike_names([row["name"] for row in rows], places) if one.place not in asked]
     if not candidates and not errors_among(problems):
@@ -135,6 +135,17 @@ def _of_the_other_body(table: Table, rows: Sequence[Row], kind: Kind) -> Iterato
                 found = say("这里写着“{text}”，这张表上的人却都算作同一种选票的候选人", text=text.strip()[:20])
                 yield warning("T281", table.place(number, at), found, A_SHEET_EACH)
                 return
+
+
+def _proposed_for_the_other(table: Table, rows: Sequence[Row], kind: Kind) -> Iterator[Problem]:
+    """Warn of somebody whose remark calls them the other committee's candidate (T281). A 书记 of the discipline
+    committee stands for both as a rule."""
+    for row in rows if kind in _OTHER_BODY else ():
+        both = holds_office(row["post"], "书记", Kind.JW)
+        if "候选人" in row["remark"] and _OTHER_BODY[kind].fullmatch(row["remark"]) and not both:
+            found = say("{name}的备注写着“{remark}”，名单上仍算候选人", name=row["name"], remark=row["remark"])
+            remedy = say("只是另一种选票的候选人，移到那张名单；两种都是的，不用改")
+            yield warning("T281", table.place(row.number, row.columns["name"]), found, remedy)
 
 
 def _all_say_which(table: Table, rows: Sequence[Row], column: int) -> bool:

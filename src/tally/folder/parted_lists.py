@@ -19,11 +19,12 @@ TAKE_THEM_OUT = say(
 _OTHERS = "列席|特邀|旁听|预备党员|后备|[递替]补|备用|不再提名|退出|[监计]票[人员]|工作人员|出席.{1,16}代表"
 _OF_OTHERS = regex(rf"(?!.*含)(?:.*以下.{{0,6}}(?:{_OTHERS})|.*(?:{_OTHERS}).{{0,8}}名[单册])")
 _LONGEST = 40  # characters of a title
+_TELLING = 3  # people one under another
 
 
 def others_below(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
-    """Warn of such a title unless it is the list's own, on a further page; and of a last name that stands apart over a
-    day, as a signature does (T278)."""
+    """Warn of such a title unless it is the list's own, on a further page; and of a last name that stands apart from
+    people who have no gaps between them, or over a day, as a signature does (T278)."""
     own = tuple(filter(None, ("".join(row).strip() for row in table.rows[: rows[0].number]))) if rows else ()
     for before, row in pairwise(rows):
         for number in range(before.number + 1, row.number):
@@ -35,8 +36,13 @@ def others_below(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
     for before, last in pairwise(rows[-2:]):
         apart = last.number > before.number + 1 and not any(table.rows[last.number - 1])
         dated = any(is_day("".join(row)) for row in table.rows[last.number + 1 : last.number + 2])
-        if apart and dated and sum(map(bool, table.rows[last.number])) == 1:
-            found = say("“{name}”单独写在日期上面，像是签名，却算作了名单上的人", name=last["name"][:30])
+        close = len(rows) > _TELLING and before.number - rows[0].number == len(rows) - 2
+        if apart and (dated or close) and sum(map(bool, table.rows[last.number])) == 1:
+            found = (
+                say("“{name}”单独写在日期上面，像是签名，却算作了名单上的人", name=last["name"][:30])
+                if dated
+                else say("“{name}”空开几行单独写在最后，像是签名，却算作了名单上的人", name=last["name"][:30])
+            )
             yield warning(
                 "T278", table.place(last.number, last.columns["name"]), found, say("不是名单上的人，删去这一行")
             )

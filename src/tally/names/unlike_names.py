@@ -11,6 +11,7 @@ from collections.abc import Iterator, Sequence
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.names.normalise import normalise
+from tally.names.numbered_people import misnumbered_people
 from tally.names.titles import is_likely_name
 
 _LONGEST_LIST = 60  # characters
@@ -31,6 +32,7 @@ _WORDS = (  # of lists and meetings, that begin like a name
     "提名|人[选员数]|[党委成]员|党[委组政]|纪[委检]|常委|干部|支部|班子|代表|书记|[连留新现拟]任|[应当候落另差等][选额]|全[体部]"
     "|方案|[续附][表页]|[有无]效|盖章|签[字名]|赞成|同意|反对|弃权|全选|排[序名]|其[中他余]|社区|单位|名单|合格|通过|票"
     "|[镇乡部所站]长$|主[任席]$|..[镇乡村县区组部委办室处局员]$|街道|保[密留]|回避|任职"
+    "|严禁|[禁勿]止|外传|[初终定草审见样]稿|公[示告开章]|待[定补查]|[尚暂空]缺|从略|^[上下中]午|^谢谢|.族$|某$|政府|内部|资料|..[所站院]$"
 )
 
 
@@ -43,6 +45,7 @@ def unlike_names(names: Sequence[str], places: Sequence[str]) -> Iterator[Proble
     keys = [normalise(name).written for name in names]
     strange = [at for at, key in enumerate(keys) if not is_like_a_name(key)]
     known = {*keys}
+    yield from misnumbered_people(keys, places)
     for at, key in enumerate(keys):
         if key != (bare := key.removesuffix("同志")) and bare in known:
             found = say("“{name}”像是同一个人又写了一遍，已算作另一名候选人", name=names[at][:20])

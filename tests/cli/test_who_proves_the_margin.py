@@ -1,0 +1,51 @@
+"""The margin is proved by people: those who were counted are named, and who may be nobody is asked about."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from pathlib import Path
+
+import pytest
+
+from building import a_folder, a_workbook
+from running import Run, tally
+
+PEOPLE = ("王小满", "周谷雨", "马立春")
+
+
+def margin(folder: Path, last: Sequence[Sequence[str]], *headings: str, contest: str = "") -> Run:
+    a_folder(folder, contest=contest)
+    a_workbook(folder / "candidates.xlsx", {"党委委员": [("姓名", *headings), *zip(PEOPLE), *last]})
+    return tally("verify-margin", cwd=folder)
+
+
+def test_those_who_still_stand_are_named(tmp_path: Path) -> None:
+    run = margin(tmp_path, [("何秋分",), ("陈大雪",)], contest='withdrawn = ["何秋分"]')
+    assert "算作候选人的：王小满、周谷雨、马立春、陈大雪\n" in run.out
+
+
+@pytest.mark.parametrize("word", ["严禁外传", "终稿", "尚待定", "司法所", "卫生院", "满族", "上午", "谢谢"])
+def test_a_word_that_begins_like_a_name(word: str, tmp_path: Path) -> None:
+    assert f"“{word}”不像姓名" in margin(tmp_path, [(word,)]).err
+
+
+@pytest.mark.parametrize(("gap", "asked"), [([], False), ([("",)], True)])
+def test_a_name_that_stands_apart_at_the_end(gap: list[tuple[str]], asked: bool, tmp_path: Path) -> None:
+    assert ("T278" in margin(tmp_path, [*gap, ("罗白云",)]).err) == asked
+
+
+@pytest.mark.parametrize(
+    ("post", "remark", "asked"),
+    [
+        ("", "县委未批准", True),
+        ("", "组织关系不在本镇", True),
+        ("", "调县农业局", True),
+        ("纪委副书记", "纪委候选人", True),
+        ("纪委书记", "纪委委员候选人", False),
+        ("", "调研员，不满35岁", False),
+        ("", "不脱产村干部", False),
+    ],
+)
+def test_a_remark_in_the_words_of_a_post(post: str, remark: str, asked: bool, tmp_path: Path) -> None:
+    said = margin(tmp_path, [("何秋分", post, remark)], "拟任职务", "备注").err
+    assert said.count(f"何秋分的备注写着“{remark}”") == asked

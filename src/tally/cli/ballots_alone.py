@@ -46,13 +46,15 @@ class Line:
 @frozen
 class BallotsAlone:
     """The files, the contests in them in order, how many each elects, and the legend of the signs on the ballots;
-    `doubts` about what was told from them are for whoever counts or makes the folder."""
+    `doubts` about what was told from them are for whoever counts or makes the folder, and so is the word on
+    candidates who were `inferred` from the names on the ballots."""
 
     files: Sequence[SheetPath]
     contests: Sequence[ContestSeen]
     seats: Sequence[int]
     legend: str
     doubts: Sequence[Problem]
+    inferred: Sequence[Message]
 
     @property
     def in_piles(self) -> bool:
@@ -73,9 +75,15 @@ def ballots_alone(
     T126 signs that the usual legend does not know, T924 a file that is still open.
     """
     from tally.ballots.files.paths import find_any_files, still_open
-    from tally.ballots.inspection.contests_seen import ballots_seen, contests_seen, signs_seen, two_spellings
+    from tally.ballots.inspection.contests_seen import (
+        ballots_seen,
+        contests_seen,
+        offices_without_ballots,
+        signs_seen,
+        two_spellings,
+    )
     from tally.ballots.inspection.files_seen import inspect_file
-    from tally.ballots.inspection.unsure_people import unsure_people
+    from tally.ballots.inspection.unsure_people import inferred_people, unsure_people
     from tally.counting.trial import trial_election
     from tally.domain.bodies import BODIES
     from tally.domain.legend import L1
@@ -88,13 +96,14 @@ def ballots_alone(
     parts = ballots_seen(seen)
     if problems or not parts:
         problems += errors_among(problem for file in seen for problem in file.all_problems)
-        raise Problems([*(before if seats is None else ()), *problems] or [_no_ballots(line)])
+        raise Problems([*(before if seats is None else ()), *problems] or [_no_ballots(line.paths[0])])
     usual = {body.office: body.id for body in BODIES}
     contests = tuple(replace(one, id=usual.pop(one.office, one.id)) for one in contests_seen(parts))
     refuse(one for part in parts for one in part.problems if one.code == "T332")  # its ballots were counted amiss
     refuse(two_spellings(parts))
     if seats is not None and len(seats) > len(contests):  # a sheet that was refused is no contest less
         refuse(errors_among(problem for file in seen for problem in file.all_problems))
+        refuse(map(_no_ballots, offices_without_ballots(seen)))
     if seats is None and can_ask(console):
         seats = [ask_number(console, _question(contest)) for contest in contests]
     if seats is None or len(seats) != len(contests):
@@ -106,7 +115,9 @@ def ballots_alone(
     doubts = [one for contest in contests for one in unsure_people(contest, parts, line.paths[0])]
     election = trial_election(contests, seats, L1, None, date.today())
     doubts += lists_beside((one.file for one in files if isinstance(one.file, Path)), election)
-    return BallotsAlone(files, contests, seats, line.legend or "L1", [*_taken_as_one(line, contests, seats), *doubts])
+    doubts = [*_taken_as_one(line, contests, seats), *doubts]
+    inferred = [one for contest in contests for one in inferred_people(contest, parts)]
+    return BallotsAlone(files, contests, seats, line.legend or "L1", doubts, inferred)
 
 
 def _taken_as_one(line: Line, contests: Sequence[ContestSeen], seats: Sequence[int]) -> list[Problem]:
@@ -143,13 +154,13 @@ def _question(contest: ContestSeen) -> Message:
     return say("{office}（候选人{count}名）应选几名？", office=contest.office, count=len(contest.candidates))
 
 
-def _no_ballots(line: Line) -> Problem:
+def _no_ballots(where: str) -> Problem:
     found = say("没有认出选票，写不出选举文件的草稿")
     remedy = say(
         "逐张录入的，第一行写“票号”和各候选人的姓名，下面一票一行；只有"
         "各人票数的，表头写 姓名、赞成、不赞成、弃权，再写明领回、有效、无效几张"
     )
-    return error("T353", line.paths[0], found, remedy)
+    return error("T353", where, found, remedy)
 
 
 def _seats_missing(line: Line, contests: Sequence[ContestSeen], seats: Sequence[int] | None) -> Problem:

@@ -94,7 +94,11 @@ def command(
         legend=found.legend if found else legend or "L1",
         several_files=found is not None and found.in_piles,
     )
-    rulings = _rulings(copies.values())
+    rulings, behind = _rulings(copies.values()), []
+    if found:
+        from tally.cli.left_behind import left_behind
+
+        behind = left_behind(found, election, [file for file in copies.values() if isinstance(file, Path)])
     contents = {name: file.read_bytes() for name, file in (copies | rulings).items()}
     for path in write_scaffold(directory, {**scaffold(election, console.translate), **contents}):
         console.wrote(path)
@@ -106,19 +110,7 @@ def command(
         files = tuple(str(directory / name) for name in copies)
         console.note(say("录入表已复制为 {files}：从现在起只算这里的，要改就改这里的，改原来的文件不算", files=files))
     console.tell(unread_rulings(Path(), [*copies, *(one.as_posix() for one in rulings.values())]) if copies else ())
-    if copies:
-        from tally.records.beside.notes import hand_counts_left_behind, notes_left_behind, teams_left_behind
-
-        originals = [file for file in copies.values() if isinstance(file, Path)]
-        teams = [*teams_left_behind(originals)]
-        books = hand_counts_left_behind(originals, election.contests)
-        console.tell(
-            (
-                *notes_left_behind(originals, election.contests),
-                *(one for one in books if one.place not in {team.place for team in teams}),
-                *teams,
-            )
-        )
+    console.tell(behind)
     if unsure := tuple(one.office for one in (found.contests if found else ()) if not one.names_an_office):
         console.note(
             say(
@@ -126,6 +118,8 @@ def command(
                 offices=unsure,
             )
         )
+    for sentence in found.inferred if found else ():
+        console.note(sentence)
     console.tell(found.doubts if found else ())
     if found and not election.title:
         console.note(say("election.toml 里大会的名称还带着“×”：计票以前填好 title、unit、term，否则不能打印文书"))

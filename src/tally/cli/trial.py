@@ -99,6 +99,8 @@ def try_count(
         console.show(trial_page(canvass, record, console.translate) + "\n")
         for heaps in (one for one in canvass.remarks if one.code == "T325"):  # no number from the box checks them
             console.show(say("{place}：{found}", place=heaps.place, found=heaps.found))
+        for sentence in found.inferred:
+            console.show(sentence)
         lacking = any(one.code == "T872" for one in (*remarks, *strange))
         for sentence in () if present or collected or lacking else part_of_the_hall(canvass):
             console.show(sentence)

@@ -30,6 +30,7 @@ _TRIED = 250  # names with the fewest votes, each against so many with the most:
 _AGAINST_A_ROSTER = 20  # names for which the nearest are looked up at once; `doubtful` offers them for all
 # One remedy makes one message of many names, all of which --verbose lists.
 _BY_HAND, _IF_MISSPELT = say("对照选票核对姓名，由监票人裁定"), say("是写错的，改正这几张票，再计票")
+_OFF_THE_LIST = say("是写错的，改正这几张票，再计票；已有 candidates.xlsx 的，也从里面删去，否则差额多算一人")
 
 
 def strangers(canvass: Canvass) -> tuple[Problem, ...]:
@@ -66,23 +67,23 @@ def _once(found: Iterable[Stranger]) -> Iterator[Stranger]:
 
 
 def misspelt_candidates(canvass: Canvass) -> Iterator[Problem]:
-    """Warn of a candidate whom nobody opposes and whose name is near another's (T269): where candidates are taken from
-    lists of names, a slip of the pen makes one more. Hardly anybody approves them, or the two may be one person."""
+    """Warn of a candidate whose name is near another's (T269): where candidates are taken from lists of names, a slip
+    of the pen or the input method makes one more. Hardly anybody names them, or no ballot need have both."""
     election = canvass.election
     for result, count in ((result, result.count) for result in canvass.results if result.count):
         people = {who.name: one for who, one in zip(result.contest.candidates, count.candidates, strict=False)}
-        unopposed = {name: one.approve for name, one in people.items() if one.approve and not one.oppose}
-        tried = {*nsmallest(_TRIED, unopposed, unopposed.__getitem__)}
-        leading = dict(nlargest(_TRIED, people.items(), lambda person: person[1].approve))
-        for name, own in ((name, own) for name, own in unopposed.items() if name in tried):
-            few = 10 * own < count.valid
+        named = {name: one.approve + one.oppose for name, one in people.items()}  # on so many ballots
+        tried = {*nsmallest(_TRIED, filter(named.get, named), named.__getitem__)}
+        leading = nlargest(_TRIED, named, named.__getitem__)
+        for name, own in ((name, own) for name, own in named.items() if name in tried):
+            few = 10 * own < count.valid and not people[name].oppose
             if few and is_nameless(name):
                 found = say("“{name}”不是完整的姓名，已算作另一个人", name=name)
                 yield warning("T269", result.contest.office, found, _BY_HAND)
-            together = (other for other, one in leading.items() if own < one.approve <= count.valid - own)
-            others = [*leading] if few else [other for other in together if len({*name} & {*other}) > 1]
+            apart = (other for other in leading if (own, name) < (named[other], other))
+            others = leading if few else [other for other in apart if own + named[other] <= count.valid]
             if others and (near := nearest(name, others, StrokeTable.of(election.folder, election.stroke_file))):
-                yield warning("T269", result.contest.office, _near(name, map(_shown, near)), _IF_MISSPELT)
+                yield warning("T269", result.contest.office, _near(name, map(_shown, near)), _OFF_THE_LIST)
 
 
 def empty_columns(canvass: Canvass) -> Iterator[Problem]:

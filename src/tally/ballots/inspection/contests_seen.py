@@ -94,6 +94,15 @@ def ballots_seen(files: Sequence[FileSeen]) -> list[PartSeen]:
     return headed or parts
 
 
+def offices_without_ballots(files: Sequence[FileSeen]) -> list[str]:
+    """Return the places of the sheets that are called after a committee and hold something, but nothing to count,
+    where no other sheet has that committee's ballots."""
+    sheets = [(file, sheet) for file in files for sheet in file.sheets]
+    counted = {office_in(part.office)[:2] for _, sheet in sheets for part in sheet.parts if part.ballots}
+    unread = ((file, sheet) for file, sheet in sheets if sheet.rows and not sheet.parts)
+    return [place(file.shown, one.name) for file, one in unread if office_in(one.name)[:2] not in ("", *counted)]
+
+
 def _of_the_vote(file: FileSeen) -> list[PartSeen]:
     """Return a file's parts but for other lists with ticks, and sums of its ballots; alone, either is all there is."""
     found = [

@@ -11,7 +11,7 @@ from collections.abc import Iterator, Sequence
 
 from tally.ballots.inspection.contests_seen import ContestSeen
 from tally.ballots.inspection.files_seen import PartSeen
-from tally.domain.message import say
+from tally.domain.message import Message, say
 from tally.domain.problem import Problem, warning
 from tally.names.normalise import name_key
 
@@ -19,10 +19,40 @@ _SELDOM = 10  # a candidate is named on more than one ballot in so many
 _SHOWN = 5
 
 
+def inferred_people(contest: ContestSeen, parts: Sequence[PartSeen]) -> Iterator[Message]:
+    """Say, of honest ballots too, that only they tell who stood: somebody written in on many of them leaves no trace,
+    and one look at a ballot paper settles it."""
+    own = _of(contest, parts)
+    mentions = _mentions(contest, own)
+    last = min(contest.candidates, key=mentions.__getitem__)
+    if own and all(part.mentions and not part.by_exception for part in own) and mentions[last] < contest.ballots:
+        yield say(
+            "{office}的{count}名候选人是从各票写的姓名里认出的，写得最少的是{name}（{votes}张）："
+            "对照一张选票，看是不是正好这{count}名。",
+            office=contest.office,
+            count=len(contest.candidates),
+            name=last,
+            votes=mentions[last],
+        )
+
+
+def _of(contest: ContestSeen, parts: Sequence[PartSeen]) -> list[PartSeen]:
+    keys = {*map(name_key, contest.candidates)}
+    return [part for part in parts if keys.issuperset(map(name_key, part.candidates))]
+
+
+def _mentions(contest: ContestSeen, own: Sequence[PartSeen]) -> Counter[str]:
+    """Return on how many ballots each candidate is named, however the teams spell them."""
+    mentions, listed = Counter[str](), {name_key(name): name for name in contest.candidates}
+    for name, times in (one for part in own for one in part.mentions.items()):
+        mentions[name if name in contest.candidates else listed.get(name_key(name), name)] += times
+    return mentions
+
+
 def unsure_people(contest: ContestSeen, parts: Sequence[PartSeen], where: str) -> Iterator[Problem]:
     """Warn where a contest's candidates may be others than its ballot had (T894, T281)."""
     keys = Counter(map(name_key, contest.candidates))
-    own = [part for part in parts if {*map(name_key, part.candidates)} <= keys.keys()]
+    own = _of(contest, parts)
     for name in dict.fromkeys(name for part in own for name in part.added):
         found = say("“{name}”一列常常空着，与别人不同，已算作一名候选人，也算进了差额", name=name)
         remedy = say(
@@ -32,9 +62,7 @@ def unsure_people(contest: ContestSeen, parts: Sequence[PartSeen], where: str) -
     if not all(part.mentions for part in own):  # some sheet has them as headings
         return
     remedy = say("对照一张选票：候选人不同的，建选举目录，在 candidates.xlsx 里照选票改好再计；相同的，不用改")
-    mentions, listed = Counter[str](), {name_key(name): name for name in contest.candidates}
-    for name, times in (one for part in own for one in part.mentions.items()):
-        mentions[name if name in contest.candidates else listed.get(name_key(name), name)] += times
+    mentions = _mentions(contest, own)
     for key in (key for key, bearers in keys.items() if bearers > 1):
         alike = tuple(name for name in contest.candidates if name_key(name) == key)
         if sum(mentions[name] for name in alike) <= contest.ballots:  # else some ballot has both

@@ -12,7 +12,13 @@ from running import tally
 
 @pytest.mark.parametrize(
     ("void", "remark", "asked"),
-    [("有记号", "1张", True), ("破损", "其中两张", True), ("破损", "3张", False), ("破损", "1张撕角，2张沾水", False)],
+    [
+        ("有记号", "1张", True),
+        ("破损", "其中两张", True),
+        ("破损", "3张", False),
+        ("破损", "1张撕角，2票沾水", False),
+        ("破损", "1张撕角，其余沾水", False),
+    ],
 )
 def test_a_remark_beside_a_void_heap(void: str, remark: str, asked: bool, tmp_path: Path) -> None:
     rows = [("票号", *NAMES, "张数", "整票无效", "备注"), (1, *"○○○×", 7), (2, *"○○○×", 3, void, remark)]

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from itertools import pairwise
 from pathlib import Path
 
 import pytest
@@ -64,8 +65,28 @@ def test_numbers_that_are_no_candidate(last: str, odd: str, tmp_path: Path) -> N
 def test_a_committee_s_sheet_that_is_not_read_is_named(tmp_path: Path) -> None:
     votes = [("姓名", "一组", "二组"), ("王小满", 19, 15), ("陈大雪", 14, 18), ("何秋分", 16, 12)]
     a_workbook(tmp_path / "ballots.xlsx", {"党委委员": votes, "纪委委员": ballot_rows(TEN)})
-    problems = tally("count", "ballots.xlsx", "--seats", "2,3", "--json", cwd=tmp_path).json["problems"]
-    assert [(one["code"], one["place"]) for one in problems] == [("T353", "ballots.xlsx › 党委委员")]
+    assert (
+        "ballots.xlsx › 党委委员 里没有认出选票" in tally("count", "ballots.xlsx", "--seats", "2,3", cwd=tmp_path).err
+    )
+
+
+def test_numbers_with_a_gap_are_candidates(tmp_path: Path) -> None:
+    numbers = [*range(1, 8), *range(9, 14)]
+    assert "T281" not in tried(tmp_path, [(5, f"{one}、{other}") for one, other in pairwise(numbers)]).err
+
+
+def test_rivals_for_one_seat_who_sound_alike(tmp_path: Path) -> None:
+    rows = ballot_rows(["○_", "_○", "○_", "○_", "_○"] * 4, ("票号", "张伟", "张薇"))
+    a_workbook(tmp_path / "ballots.xlsx", {"党委委员": rows})
+    assert "T269" not in tally("count", "ballots.xlsx", "--seats", 1, cwd=tmp_path).err
+
+
+def test_a_file_in_the_new_folder_is_not_left_behind(tmp_path: Path) -> None:
+    (tmp_path / "收到").mkdir()
+    a_workbook(tmp_path / "收到" / "ballots.xlsx", {"党委委员": ballot_rows(["○○○×"] * 6 + ["○○×○"] * 4)})
+    (tmp_path / "更正.csv").write_text(f"票号,{NAMES[2]}\n3,×\n6,×\n", encoding="utf-8")
+    run = tally("init", ".", "--from", "收到/ballots.xlsx", "--seats", 3, "--present", 10, cwd=tmp_path)
+    assert (run.status, "没有复制" in run.err) == (0, False)
 
 
 @pytest.mark.parametrize(

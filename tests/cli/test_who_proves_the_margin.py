@@ -43,7 +43,10 @@ def test_a_name_that_stands_apart_at_the_end(gap: list[tuple[str]], asked: bool,
         ("纪委副书记", "纪委候选人", True),
         ("纪委书记", "纪委委员候选人", False),
         ("", "调研员，不满35岁", False),
-        ("", "不脱产村干部", False),
+        ("", "不动产登记所所长", False),
+        ("", "连任，分工不变", False),
+        ("", "考察未发现问题", False),
+        ("", "调任现职", False),
     ],
 )
 def test_a_remark_in_the_words_of_a_post(post: str, remark: str, asked: bool, tmp_path: Path) -> None:

@@ -96,18 +96,17 @@ def ballots_alone(
     parts = ballots_seen(seen)
     if problems or not parts:
         problems += errors_among(problem for file in seen for problem in file.all_problems)
-        raise Problems([*(before if seats is None else ()), *problems] or [_no_ballots(line.paths[0])])
+        raise Problems([*(before if seats is None else ()), *problems] or [_no_ballots(line)])
     usual = {body.office: body.id for body in BODIES}
     contests = tuple(replace(one, id=usual.pop(one.office, one.id)) for one in contests_seen(parts))
     refuse(one for part in parts for one in part.problems if one.code == "T332")  # its ballots were counted amiss
     refuse(two_spellings(parts))
     if seats is not None and len(seats) > len(contests):  # a sheet that was refused is no contest less
         refuse(errors_among(problem for file in seen for problem in file.all_problems))
-        refuse(map(_no_ballots, offices_without_ballots(seen)))
     if seats is None and can_ask(console):
         seats = [ask_number(console, _question(contest)) for contest in contests]
     if seats is None or len(seats) != len(contests):
-        raise Problems([_seats_missing(line, contests, seats)])
+        raise Problems([_seats_missing(line, contests, seats, offices_without_ballots(seen))])
     refuse(_in_the_other_order(line, contests, seats))
     signs = signs_seen(parts)
     if line.legend is None and "√" in signs and "○" not in signs:
@@ -154,17 +153,20 @@ def _question(contest: ContestSeen) -> Message:
     return say("{office}（候选人{count}名）应选几名？", office=contest.office, count=len(contest.candidates))
 
 
-def _no_ballots(where: str) -> Problem:
+def _no_ballots(line: Line) -> Problem:
     found = say("没有认出选票，写不出选举文件的草稿")
     remedy = say(
         "逐张录入的，第一行写“票号”和各候选人的姓名，下面一票一行；只有"
         "各人票数的，表头写 姓名、赞成、不赞成、弃权，再写明领回、有效、无效几张"
     )
-    return error("T353", where, found, remedy)
+    return error("T353", line.paths[0], found, remedy)
 
 
-def _seats_missing(line: Line, contests: Sequence[ContestSeen], seats: Sequence[int] | None) -> Problem:
-    """Return the refusal with the line to type: with the most seats that the candidates are enough for."""
+def _seats_missing(
+    line: Line, contests: Sequence[ContestSeen], seats: Sequence[int] | None, unread: Sequence[str]
+) -> Problem:
+    """Return the refusal with the line to type: with the most seats that the candidates are enough for. Sheets that
+    are called after a committee and were left `unread` are named."""
     from tally.counting.trial import BOOK
     from tally.rules.rulebook import load_rule_book
 
@@ -178,6 +180,8 @@ def _seats_missing(line: Line, contests: Sequence[ContestSeen], seats: Sequence[
     else:
         given = {"given": len(seats), "count": len(contests)}
         found = say("--seats 写了{given}个数，文件里有{count}种选票：{offices}", **given, offices=offices)
+    if unread:
+        found = say("{found}；{sheets} 里没有认出选票", found=found, sheets=tuple(unread[:3]))
     remedy = say("把数改成实际应选的名额，输入：{line}", line=line.with_seats(likely))
     if seats is not None and len(seats) > len(contests):
         remedy = say(  # no line to paste: with one number, both committees would be counted as one

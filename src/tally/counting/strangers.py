@@ -30,7 +30,9 @@ _TRIED = 250  # names with the fewest votes, each against so many with the most:
 _AGAINST_A_ROSTER = 20  # names for which the nearest are looked up at once; `doubtful` offers them for all
 # One remedy makes one message of many names, all of which --verbose lists.
 _BY_HAND, _IF_MISSPELT = say("对照选票核对姓名，由监票人裁定"), say("是写错的，改正这几张票，再计票")
-_OFF_THE_LIST = say("是写错的，改正这几张票，再计票；已有 candidates.xlsx 的，也从里面删去，否则差额多算一人")
+_OFF_THE_LIST = say(
+    "是写错的，改正这几张票，再计票；已有 candidates.xlsx 的，也从里面删去，否则差额多算一人；是两个人的，不用改"
+)
 
 
 def strangers(canvass: Canvass) -> tuple[Problem, ...]:
@@ -80,8 +82,10 @@ def misspelt_candidates(canvass: Canvass) -> Iterator[Problem]:
             if few and is_nameless(name):
                 found = say("“{name}”不是完整的姓名，已算作另一个人", name=name)
                 yield warning("T269", result.contest.office, found, _BY_HAND)
-            apart = (other for other in leading if (own, name) < (named[other], other))
-            others = leading if few else [other for other in apart if own + named[other] <= count.valid]
+            more = (other for other in leading if (own, name) < (named[other], other))
+            shared = 0 if result.contest.seats > 1 and has_chinese(name) else 2  # for one seat no ballot has two
+            apart = (other for other in more if own + named[other] <= count.valid)
+            others = leading if few else [other for other in apart if len({*name} & {*other}) >= shared]
             if others and (near := nearest(name, others, StrokeTable.of(election.folder, election.stroke_file))):
                 yield warning("T269", result.contest.office, _near(name, map(_shown, near)), _OFF_THE_LIST)
 

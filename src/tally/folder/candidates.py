@@ -141,7 +141,7 @@ def _proposed_for_the_other(table: Table, rows: Sequence[Row], kind: Kind) -> It
     """Warn of somebody whose remark calls them the other committee's candidate (T281). A 书记 of the discipline
     committee stands for both as a rule."""
     for row in rows if kind in _OTHER_BODY else ():
-        both = holds_office(row["post"], "书记", Kind.JW)
+        both = any(holds_office(row[key], "书记", Kind.JW) for key in ("post", "position"))
         if "候选人" in row["remark"] and _OTHER_BODY[kind].fullmatch(row["remark"]) and not both:
             found = say("{name}的备注写着“{remark}”，名单上仍算候选人", name=row["name"], remark=row["remark"])
             remedy = say("只是另一种选票的候选人，移到那张名单；两种都是的，不用改")

@@ -41,7 +41,7 @@ def others_below(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
             found = (
                 say("“{name}”单独写在日期上面，像是签名，却算作了名单上的人", name=last["name"][:30])
                 if dated
-                else say("“{name}”空开几行单独写在最后，像是签名，却算作了名单上的人", name=last["name"][:30])
+                else say("“{name}”隔着空行单独写在最后，像是签名，却算作了名单上的人", name=last["name"][:30])
             )
             yield warning(
                 "T278", table.place(last.number, last.columns["name"]), found, say("不是名单上的人，删去这一行")

@@ -31,7 +31,7 @@ def misnumbered_people(keys: Sequence[str], places: Sequence[str]) -> Iterator[P
     last = next(number for number in count() if number + 1 not in first)
     for at, (key, number) in enumerate(zip(keys, numbers, strict=True)):
         ends = _FROM_TO.fullmatch(key)
-        joined = number is not None and number > last + 3 and last >= _TELLING and known.issuperset(str(number))
+        joined = number is not None and number > 2 * len(first) and last >= _TELLING and known.issuperset(str(number))
         if (ends and known.issuperset(ends.groups())) or (joined and 2 * last > len(first)):
             found = say("“{name}”像是几个序号连在了一起，已算作另一名候选人", name=key)
             yield warning("T281", places[at], found, say("是几个人的，一个一个写出来，用“、”分开"))

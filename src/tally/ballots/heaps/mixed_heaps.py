@@ -15,8 +15,8 @@ from tally.domain.text_width import quoted
 from tally.sheets.grid import Grid
 
 _COUNTED = regex(r"[(（](\d{1,3})[张票]?[)）]|^[○〇√]{2,}$")
-_SO_MANY = regex(r"(?<![第每\d])([\d一两二三四五六七八九十]{1,3})\s*张")
-_ELSEWHERE = regex("已|另起|单列|见")
+_SO_MANY = regex(r"(?<![第每\d])([\d一两二三四五六七八九十]{1,3})\s*[张票]")
+_ELSEWHERE = regex("已|另|单列|见|其[余他它]")
 _NAMED = 8  # rows
 _A_ROW_EACH = say("把不一样的票另起一行，两行各写自己的张数")
 _SOME = regex(

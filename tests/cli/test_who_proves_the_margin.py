@@ -52,3 +52,30 @@ def test_a_name_that_stands_apart_at_the_end(gap: list[tuple[str]], asked: bool,
 def test_a_remark_in_the_words_of_a_post(post: str, remark: str, asked: bool, tmp_path: Path) -> None:
     said = margin(tmp_path, [("何秋分", post, remark)], "拟任职务", "备注").err
     assert said.count(f"何秋分的备注写着“{remark}”") == asked
+
+
+@pytest.mark.parametrize(
+    ("row", "asked"),
+    [(("张三", "男", "19XX.XX"), True), (("罗白云", "13800138000"), True), (("何秋分", "女", "1980.05"), False)],
+)
+def test_a_specimen_or_the_compiler(row: tuple[str, ...], asked: bool, tmp_path: Path) -> None:
+    assert ("T278" in margin(tmp_path, [row], "性别", "出生年月").err) == asked
+
+
+@pytest.mark.parametrize(
+    ("sheet", "title", "asked"),
+    [("党委委员", "", True), ("纪委委员", "党委委员候选人名单", True), ("纪委委员", "纪委委员候选人名单", False)],
+)
+def test_the_other_committee_s_list(sheet: str, title: str, asked: bool, tmp_path: Path) -> None:
+    second = (
+        f'\n[[contest]]\nid = "discipline"\noffice = "纪委委员"\nseats = 2\ncandidates = "candidates.xlsx#{sheet}"\n'
+    )
+    listed = [("姓名",), *zip(PEOPLE), ("何秋分",)]
+    a_workbook(
+        a_folder(tmp_path, extra=second) / "candidates.xlsx", {"党委委员": listed, "纪委委员": [(title,), *listed]}
+    )
+    assert ("当作另一种选票的候选人读入了" in tally("verify-margin", cwd=tmp_path).err) == asked
+
+
+def test_two_lists_under_the_same_headings(tmp_path: Path) -> None:
+    assert "表头在这里又出现了一次" in margin(tmp_path, [("姓名",), ("何秋分",), ("陈大雪",)]).err

@@ -18,6 +18,7 @@ from tally.domain.problem import Problem, Problems, Severity, error, errors_amon
 from tally.domain.regex import regex
 from tally.folder.candidate_notes import doubting_notes, put_out_of_use
 from tally.folder.columns import Column, Row
+from tally.folder.odd_rows import headed_again, odd_rows
 from tally.folder.people import read_people
 from tally.folder.serial_numbers import out_of_line, struck_numbers
 from tally.names.misnomers import misnomers
@@ -39,6 +40,7 @@ _OTHER_TITLE = {
     Kind.DW: regex("(?!.*(党委|[:：注])).{0,24}纪(律检查|检|工)?委.{0,12}(名单|候选人|人选|委员).{0,8}"),
     Kind.JW: regex("(?!.*[纪:：注]).{0,24}(党工?委|委员会)委员.{0,8}(名单|候选人|人选).{0,8}"),
 }
+_TITLES = 2  # rows
 A_SHEET_EACH = say("每种选票各用一张工作表，以所选职务为名")
 DOUBTS = ("T278", "T279", "T281")
 """The warnings that somebody in a list may be no candidate."""
@@ -109,6 +111,8 @@ def read_candidates(table: Table, leaders: Sequence[str] = (), kind: Kind = Kind
     ]
     said = {cell[0] for one in problems if one.severity is not Severity.INFO and (cell := addressed(one.place))}
     problems += (*out_of_line(table, rows, said), *struck_numbers(table, rows, said))
+    problems += odd_rows(table, [row for row in rows if row.number not in said])
+    problems += () if said else headed_again(table, rows)
     posts = tuple(post for post in leaders if not any(holds_office(one.post, post, kind) for one in candidates))
     if candidates and posts:
         found = say("名单里没有人拟任{posts}", posts=posts)
@@ -135,6 +139,21 @@ def _of_the_other_body(table: Table, rows: Sequence[Row], kind: Kind) -> Iterato
                 found = say("这里写着“{text}”，这张表上的人却都算作同一种选票的候选人", text=text.strip()[:20])
                 yield warning("T281", table.place(number, at), found, A_SHEET_EACH)
                 return
+
+
+def called_the_other_s(table: Table, kind: Kind, sheets: Sequence[str]) -> Iterator[Problem]:
+    """Warn of a list whose title is the other committee's; or whose sheet is, while another of the workbook's `sheets`
+    is called after this one (T281). A contest, or a sheet, was copied and not changed."""
+    if kind not in _OTHER_BODY:
+        return
+    (own,) = (body for other, body in _OTHER_BODY.items() if other is not kind)
+    titles = (text.strip() for row in table.rows[:_TITLES] if sum(map(bool, row)) == 1 for text in row)
+    called = [title for title in titles if _OTHER_TITLE[kind].fullmatch(title)]
+    called += [table.sheet] if _OTHER_BODY[kind].fullmatch(table.sheet) and any(map(own.fullmatch, sheets)) else []
+    for text in called[:1]:
+        found = say("这张名单叫“{text}”，却当作另一种选票的候选人读入了", text=text[:30])
+        remedy = say("核对 election.toml 里 candidates 的 # 后面写的表名，和表里的人；只是名称写错的，改正名称")
+        yield warning("T281", place(table.file, table.sheet), found, remedy)
 
 
 def _proposed_for_the_other(table: Table, rows: Sequence[Row], kind: Kind) -> Iterator[Problem]:

@@ -16,7 +16,7 @@ from tally.domain.placeholders import unfilled
 from tally.domain.problem import Problem, Problems, error
 from tally.domain.regex import regex
 from tally.folder.candidate_notes import called_written_in, somebody_left
-from tally.folder.candidates import A_SHEET_EACH, read_candidates
+from tally.folder.candidates import A_SHEET_EACH, called_the_other_s, read_candidates
 from tally.folder.seats_said import other_seats, other_total, out_of, to_elect
 from tally.folder.settings_file import SettingsFile
 from tally.folder.withdrawn import candidates_meant, withdrawn_nobody
@@ -172,6 +172,8 @@ def _candidates(
     except Problems as refused:
         file.problems += refused.problems
         return ()
+    if all(one.remedy != A_SHEET_EACH for one in found.problems):
+        file.problems += called_the_other_s(table, kind, file.sheets.get(table.file, ()))
     gone = {*map(name_key, values.get("withdrawn", ()))}  # of them the list's remark has been followed
     file.problems += (
         one for one in found.problems if one.code != "T279" or name_key(str(one.found.values.get("name"))) not in gone

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from functools import cache
 from pathlib import Path
@@ -30,6 +30,7 @@ class SettingsFile(Reader):
         self.problems += problems
         self.mistyped = mistyped_paths(problems)
         self.folder = path.parent
+        self.sheets: dict[str, Sequence[str]] = {}  # of each workbook of which a table was read
         self.inputs = [InputFile(role, path.name, hashlib.sha256(content).hexdigest())]
         self._open = cache(open_workbook)  # both lists of one workbook come from the same bytes
         self.values = self.read(shape, tables)
@@ -74,6 +75,7 @@ class SettingsFile(Reader):
         workbook = self.workbook(name if mark else written, role)
         if workbook is None:
             return None
+        self.sheets[workbook.shown] = workbook.sheet_names
         if Path(workbook.shown).suffix.lower() in DELIMITED:
             sheet = ""  # a text is the one sheet it is, whatever it is called
         try:

@@ -1,0 +1,43 @@
+"""Rows of a list of candidates that are none of its people: a specimen (样例), the compiler, another list."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from itertools import pairwise
+
+from tally.domain.message import say
+from tally.domain.problem import Problem, warning
+from tally.domain.regex import regex
+from tally.domain.text_width import quoted
+from tally.folder.columns import Row
+from tally.folder.people import FULL_ROWS
+from tally.sheets.table import Table
+
+_A_PAGE = 16  # people
+_NO_PERSON_S = {
+    "gender": regex(r"\d{5}|男\W女|[Xx×＊*]{2}"),
+    "ethnic_group": regex(r"\d{5}|[Xx×＊*某]+族|[Xx×＊*]{2}"),
+    "born": regex(r"[Xx×＊*Yy]{2}|^1[3-9]\d{9}$"),
+}
+
+
+def headed_again(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
+    """Warn of headings that come again before a page is full, with no numbers that run on below them (T278): another
+    list begins there."""
+    for before, row in pairwise(rows[:_A_PAGE]):
+        unnumbered = not any(text.strip().isdecimal() for text in table.rows[row.number][: row.columns["name"]])
+        for number in range(before.number + 1, row.number) if unnumbered else ():
+            if table.rows[number] == table.rows[rows[0].number - 1]:
+                found = say("表头在这里又出现了一次，下面的人与上面的算作同一种选票的候选人")
+                yield warning(
+                    "T278", table.place(number), found, say("是另一张名单的，移到另一张工作表；是接着的一页的，不用改")
+                )
+                return
+
+
+def odd_rows(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
+    """Warn of the one or two rows whose sex, people or birth is a blank to fill in or a telephone number (T278)."""
+    odd = {row.number: (row, key) for row in rows for key, unfit in _NO_PERSON_S.items() if unfit.search(row[key])}
+    for row, key in odd.values() if len(odd) <= 2 and len(rows) - len(odd) >= FULL_ROWS else ():
+        found = say("“{name}”这一行写着“{text}”，不像候选人的情况", name=quoted(row["name"]), text=quoted(row[key]))
+        yield warning("T278", table.place(row.number, row.columns[key]), found, say("核对是不是人；不是的，删去这一行"))

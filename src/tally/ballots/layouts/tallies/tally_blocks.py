@@ -40,9 +40,9 @@ _SO_FAR = regex("累计|[前至到]|[-—~～、]|一二")
 COUNTED_AGAIN = "复[核点查计]|重[计点数录]|再[点数]"
 _OF_A_TEAM = r"(第.{1,4}|[\d一二三四五六七八九十]{1,3})(计票)?组|.{1,6}代表团|列席\w{0,3}"
 _NAMED_TEAM = regex(rf"({_OF_A_TEAM})([（(]?({COUNTED_AGAIN})[)）]?)?|复点|重[计点数]")
-_TITLE = regex(rf"^(?!.*(至|[-—~～、]\s*第?.组|{COUNTED_AGAIN})).*([计唱]票|统计)[单表]")  # of one team's first count
+_TITLE = regex(r"^(?!.*(至|[-—~～、]\s*第?.组)).*([计唱]票|统计)([单表]|结果)")  # of one team's count
 _OFFICE = regex(r"([党纪]工?委|委员|书记|代表|计票[单表])\s*$")
-_TEAM_IN_TITLE = regex(r"第[\d一二三四五六七八九十]{1,3}(?:计票)?组")
+_TEAM_IN_TITLE = regex(r"(?<![共分为成前后第\d一二三四五六七八九十])第?[\d一二三四五六七八九十]{1,3}(?:计票)?组(?!织)")
 _ONCE_MORE = regex("正字|[划画]记|大写")  # the same figure in strokes or in words is no second team
 IN_STROKES, _VOTES = regex(r"[（(]正[)）]"), regex("得?票数")
 _BLANK_LINE = regex(r"[\s_＿]{0,12}(\d{1,9})[\s_＿]{0,12}(?=张)")  # of a printed form, typed into
@@ -196,6 +196,24 @@ def sums_up(name: str, others: Sequence[str]) -> bool:
     return not others or bool(_SO_FAR.search(name)) or not all(are_other_teams(name, other) for other in others)
 
 
+def _team_in_title(text: str) -> str:
+    """Return the one team that a tally sheet's title names.
+
+    >>> [*map(_team_in_title, ("一组（共4组）计票单", "计票单（第3组）", "一至三组计票单"))]
+    ['一组', '第3组', '']
+    """
+    found = _TEAM_IN_TITLE.findall("".join(text.split())) if _TITLE.search(text) else []
+    return found[0] if len(found) == 1 else ""
+
+
+def recount_above(grid: Grid, block: Block) -> str:
+    """Return 三组复核 where the title over some figures calls them a team's second count, and so not the team's own."""
+    for text in (text for row in range(block.top, block.row) for text in block.own(grid.row_texts(row))):
+        if (again := re.search(COUNTED_AGAIN, text)) and (team := _team_in_title(text)):
+            return team + again[0]
+    return ""
+
+
 def team_above(grid: Grid, block: Block) -> str:
     """Return the name of the team, which stands over its figures; "" where nothing does."""
     if block.across is not None:
@@ -210,8 +228,7 @@ def team_above(grid: Grid, block: Block) -> str:
             if _NAMED_TEAM.fullmatch("".join(text.split())):
                 return text.strip()
     above = [text for row in range(block.top, block.row) for text in grid.row_texts(row)]
-    titled = (_TEAM_IN_TITLE.findall("".join(text.split())) for text in above if _TITLE.search(text))
-    teams = (found[0] for found in titled if len(found) == 1)
+    teams = filter(None, (_team_in_title(text) for text in above if not re.search(COUNTED_AGAIN, text)))
     return next(chain((text.strip() for text in above if is_sum(text)), teams), "")
 
 

@@ -21,6 +21,7 @@ from tally.ballots.layouts.tallies.tally_blocks import (
     blocks_of,
     figure_of,
     is_sum,
+    recount_above,
     sums_up,
     team_above,
     votes_column,
@@ -61,7 +62,7 @@ def tally_sheet(grid: Grid, contests: Sequence[Contest], setting: Setting) -> li
     found: dict[str, tuple[Contest, list[Tallied], list[Problem]]] = {}
     read: list[tuple[Block, Contest]] = []
     for number, block in enumerate(blocks, start=1):
-        label = team_above(grid, block) or (str(number) if len(blocks) > 1 else "")
+        label = team_above(grid, block) or recount_above(grid, block) or (str(number) if len(blocks) > 1 else "")
         if is_sum(label) and len(blocks) == 1 and teams_named(grid.sheet) and not is_sum(grid.sheet):
             label = ""  # 计票汇总表 over one team's figures
         if is_sum(label) and not _filled(grid, block):

@@ -102,9 +102,9 @@ def try_count(
         for sentence in found.inferred:
             console.show(sentence)
         lacking = any(one.code == "T872" for one in (*remarks, *strange))
-        for sentence in () if present or collected or lacking else part_of_the_hall(canvass):
-            console.show(sentence)
         twice = any(one.code == "T322" for one in (*remarks, *strange))
+        for sentence in () if present or collected or lacking or twice else part_of_the_hall(canvass):
+            console.show(sentence)
         for sentence in () if present or collected or twice else more_than_the_hall(canvass):
             console.show(sentence)
         for sentence in look_first(canvass, strange, whole=console.verbose) if record["entry"] == "single" else ():

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterable
-from itertools import pairwise
+from itertools import accumulate, pairwise
 
 from tally.counting.seen_numbers import Numbers
 from tally.domain.regex import regex
@@ -40,6 +40,8 @@ def gaps(parts: Iterable[Numbers], lacking: int, *, to_the_end: bool = False, mo
     []
     >>> [gaps([Numbers.of(np.array([1, 2, last]))], 2, more=9) for last in (7, 6)]
     [['3–6'], []]
+    >>> gaps([Numbers.of(np.arange(1, 9)), Numbers.of(np.array([3, 5]))], 2)
+    []
     """
     parts = [*parts]
     runs, widths = _by_prefix(parts)
@@ -47,8 +49,10 @@ def gaps(parts: Iterable[Numbers], lacking: int, *, to_the_end: bool = False, mo
     between: list[tuple[str, range]] = []
     due = _first_due(runs)
     for prefix, held in runs.items():
-        ends = [(0, due.get(prefix, 1)), *sorted(held)]
-        between += [(prefix, range(before[1], after[0])) for before, after in pairwise(ends) if before[1] < after[0]]
+        in_order = sorted(held)
+        reached = accumulate((stop for _, stop in in_order), max)  # a long run may hold several short ones
+        ends = zip((due.get(prefix, 1), *reached), in_order, strict=False)
+        between += [(prefix, range(stop, first)) for stop, (first, _) in ends if stop < first]
     left = lacking - sum(len(gap) for _, gap in between)
     used = [prefix for prefix, held in runs.items() if held]
     if to_the_end and left > 0 and len(used) == 1 and not _OF_A_TEAM.search(used[0]):

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Sequence
+from itertools import islice
 from pathlib import PurePosixPath
 from unicodedata import normalize
 
@@ -63,7 +64,7 @@ def skipped_numbers(election: Election, contest: Contest, piles: Sequence[Entere
             found = say("{clue}{office}的票又比应到的人少{count}张", clue=clue, office=contest.office, count=absent)
             remedy = say("实到、发出、收回都要由人清点，不是录入的行数；本来没有这个组的，不用改")
             return [warning("T872", where, found, remedy, "I1")]
-        round_ = ("0",) if _may_be_teams([pile.numbers for pile in piles]) else ()
+        round_ = ("0",) if _were_allotted([pile.numbers for pile in piles], election) else ()
         skipped += (
             gap for gap in numbers_lacking(election, piles, entered // 4) if "–" in gap and not gap.endswith(round_)
         )
@@ -122,6 +123,7 @@ def seemingly_missing(
         lacking = _nobody_has(lacking_in_series(of_teams), of_teams)
     lacking = lacking or ([] if teams else _lacking_otherwise(files))
     lacking = lacking or _lacking_otherwise([sheet for sheet in sheets if re.fullmatch(r"[①-⑨]|\d[^\W\d]{2,8}", sheet)])
+    lacking = lacking or _lacking_among(sheets)
     pages = {sheet for sheet in sheets if re.fullmatch("第.{1,3}[页摞批]", sheet)}
     lacking = lacking or lacking_in_series(pages) or lacking_by_letter({*map(called, files), *sheets})
     lacking = lacking or lacking_by_range({*map(called, files), *sheets})
@@ -132,14 +134,28 @@ def seemingly_missing(
     round_ = "0" if teams and clue is NOTHING else ("00", "50")  # teams begin at 41, or at 101
     for parts in (of_every_ballot(group) for whole in numbers for group in _numbered_together(whole)):
         skipped = gaps(parts, sum(part.size for part in parts))
-        stretches = [gap for gap in skipped if "–" in gap and not (gap.endswith(round_) and _may_be_teams(parts))]
+        allotted = _were_allotted(parts, election)
+        stretches = [gap for gap in skipped if "–" in gap and not (gap.endswith(round_) and allotted)]
         if stretches and len(skipped) <= MOST_IN_A_ROW:
             clue = say("没有票号{numbers}；{more}", numbers=tuple(stretches), more=clue)
             alone = (pile.name for some in piles for pile in some if [pile.numbers] == [*parts])
             where = next(alone, where).partition(" › ")[0]
             break
+    else:
+        own = (pile for some in piles for pile in some if pile.name.partition(" › ")[0] in teams)
+        for pile, inside in islice(((pile, inside) for pile in own if (inside := _within_a_team(pile))), 1):
+            clue, where = say("没有票号{numbers}；{more}", numbers=inside, more=clue), pile.name.partition(" › ")[0]
     remedy = say("对照选票查找漏录的票，核对实到人数和收回张数")
     return [] if clue is NOTHING else [warning("T872", where, say("{clue}选票可能不全", clue=clue), remedy, "I1")]
+
+
+def _within_a_team(pile: Entered) -> tuple[str, ...]:
+    """Return the stretches that lack in the midst of one team's ballots: no other team begins at 21 there."""
+    starts, stops = pile.numbers.runs
+    if pile.teams[1:] or pile.numbers.size != pile.ballots or len(starts) > MOST_IN_A_ROW + 1:
+        return ()
+    between = map(range, stops[:-1].tolist(), starts[1:].tolist())
+    return tuple(f"{gap[0]}–{gap[-1]}" for gap in between if MOST_IN_A_ROW < len(gap) <= _EARLY and gap[-1] % 100)
 
 
 def _nobody_has(lacking: Iterable[str], names: Iterable[str]) -> list[str]:
@@ -148,10 +164,22 @@ def _nobody_has(lacking: Iterable[str], names: Iterable[str]) -> list[str]:
     return [name for name in lacking if not held.issuperset(map(value_of, NUMERAL.findall(name)))]
 
 
-def _may_be_teams(parts: Sequence[Numbers]) -> bool:
-    """Whether stretches of 票号 may each be a team's: they stand in several piles, or are of like lengths."""
+def _were_allotted(parts: Sequence[Numbers], election: Election) -> bool:
+    """Whether stretches of 票号 may each be a team's: they stand in several piles, or are of like lengths. Piles that
+    end with as many as are entitled were meant to run through."""
+    if parts[1:] and max(int(part.runs[1].max(initial=0)) for part in parts) == election.attendance.entitled + 1:
+        return False
     lengths = [length for part in parts for length in (part.runs[1] - part.runs[0]).tolist()]
     return len(parts) > 1 or len(lengths) != 2 or 2 * min(lengths) > max(lengths)
+
+
+def _lacking_among(sheets: Iterable[str]) -> list[str]:
+    """Return what lacks among sheets that people have numbered (党委1, 党委3, 党委4); Sheet2 may have been deleted."""
+    series: dict[str, list[str]] = {}
+    for sheet in sorted({name.partition(" › ")[0] for name in sheets}):
+        if not re.match("(?i)sheet|工作表", sheet):
+            series.setdefault(NUMERAL.sub("", sheet), []).append(sheet)
+    return next(filter(None, map(_lacking_otherwise, series.values())), [])
 
 
 def _lacking_otherwise(files: Sequence[str]) -> list[str]:

@@ -9,11 +9,12 @@ from dataclasses import replace
 from tally.ballots.ballot_numbers import MOST_SHOWN, in_short
 from tally.counting.canvass import Pile
 from tally.counting.numberings import numberings, of_every_ballot
-from tally.counting.seen_numbers import FEW, doubles
+from tally.counting.seen_numbers import FEW, Numbers, doubles
 from tally.counting.shared_numbers import within_heaps
 from tally.domain.message import say
 from tally.domain.problem import Problem, Severity, warning
 
+_PICKED = 3  # numbers for each ballot
 _REMEDY = say("核对是否重复录入了同一张票；票号不能重复")
 
 
@@ -21,10 +22,16 @@ def numbered_twice(piles: Sequence[Pile], *, each_from_one: bool) -> Iterator[Pr
     """Warn (T355) of piles that may be numbered `each_from_one`, run on instead and overlap; of a number that is also
     within a heap's 1-12; and of A-44 beside A-044."""
     parts = [of_every_ballot([pile.numbers])[0] for pile in piles]
-    apart = each_from_one and sum(part.has("1") for part in parts) != 1
+    apart = each_from_one and sum(map(_is_from_one, parts)) != 1
     for group in numberings(parts) if apart else [[*range(len(piles))]]:
         own = [piles[at] for at in group]
         yield from (each_from_one and [*_in_two_piles(own)]) or [*_in_heaps(own)] or _with_noughts(own)
+
+
+def _is_from_one(numbers: Numbers) -> bool:
+    """Whether a pile has a numbering of its own, and not some ballots picked from another, the first among them."""
+    _, stops = numbers.runs
+    return numbers.has("1") and int(stops.max(initial=0)) <= _PICKED * numbers.size + 1
 
 
 def _in_two_piles(piles: Sequence[Pile]) -> Iterator[Problem]:

@@ -1,0 +1,77 @@
+"""Teams are known by the titles of their tally sheets however these are worded, and their 票号 have no gaps."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from pathlib import Path
+from random import Random
+
+import pytest
+
+from building import NAMES, a_workbook
+from running import tally
+
+pytestmark = pytest.mark.long
+
+FIGURES = ((27, 25, 21, 17), (22, 28, 16, 24), (29, 19, 27, 15), (28, 20, 25, 17))
+
+
+def stacked(folder: Path, titles: Iterable[str]) -> str:
+    rows = list[tuple[object, ...]]()
+    for title, votes in zip(titles, FIGURES, strict=False):
+        rows += [(title,), ("候选人姓名", "赞成", "不赞成", "弃权")]
+        rows += ((name, got, 30 - got, 0) for name, got in zip(NAMES, votes, strict=True))
+        rows += [("领回", 30), ("有效", 30), ("无效", 0), ()]
+    a_workbook(folder / "ballots.xlsx", {"党委委员": rows})
+    return tally("count", "ballots.xlsx", "--seats", 3, cwd=folder).err
+
+
+@pytest.mark.parametrize("title", ["{}组计票单", "党委委员选举计票单（{}组）", "第{}组计票结果"])
+@pytest.mark.parametrize(("teams", "said"), [("一二三四", set()), ("一二三三", {"T322"}), ("一二四", {"T872"})])
+def test_tally_sheets_one_under_another(title: str, teams: str, said: set[str], tmp_path: Path) -> None:
+    told = stacked(tmp_path, map(title.format, teams))
+    assert {code for code in ("T322", "T872") if code in told} == said, told
+
+
+def test_a_tally_sheet_that_is_called_a_recount(tmp_path: Path) -> None:
+    assert "注意 T322" in stacked(tmp_path, ["一组计票单", "二组计票单", "三组计票单", "三组计票单（复核）"])
+
+
+def typed(folder: Path, teams: Mapping[str, Iterable[int]]) -> list[str]:
+    chance = Random(5)
+    for team, numbers in teams.items():
+        rows = [(number, *chance.sample("○○○×", 4)) for number in numbers]
+        a_workbook(folder / f"{team}.xlsx", {"党委委员": [("票号", *NAMES), *rows]})
+    return [f"{team}.xlsx" for team in teams]
+
+
+@pytest.mark.parametrize(("first", "last"), [(15, 20), (11, 50), (21, 40)])
+def test_a_gap_within_a_team_that_ends_on_a_round_number(first: int, last: int, tmp_path: Path) -> None:
+    files = typed(tmp_path, {"一组": range(1, 61), "二组": [*range(1, first), *range(last + 1, 61)]})
+    assert f"没有票号{first}–{last}" in tally("count", *files, "--seats", 3, cwd=tmp_path).err
+
+
+@pytest.mark.parametrize(("entitled", "asked"), [(120, True), (116, False)])
+def test_a_gap_between_teams_whose_numbers_end_with_those_entitled(entitled: int, asked: bool, tmp_path: Path) -> None:
+    files = typed(tmp_path, {"一组": range(1, 55), "二组": range(61, 121)})
+    sources = (f"--from={file}" for file in files)
+    tally("init", "柳溪镇", *sources, "--seats", 3, "--entitled", entitled, "--present", 114, cwd=tmp_path)
+    for by_hand in ((), ("--collected", 114)):
+        assert ("没有票号55–60" in tally("count", *files, *by_hand, cwd=tmp_path / "柳溪镇").err) == asked
+
+
+@pytest.mark.parametrize(
+    ("series", "numbers", "asked"), [("党委选票", "134", True), ("党委-", "123", False), ("Sheet", "134", False)]
+)
+def test_a_sheet_that_lacks_in_a_series(series: str, numbers: str, asked: bool, tmp_path: Path) -> None:
+    chance = Random(5)
+    sheets = {series + at: [NAMES, *(chance.sample("○○○×", 4) for _ in range(30))] for at in numbers}
+    run = tally("count", a_workbook(tmp_path / "ballots.xlsx", sheets), "--seats", 3, cwd=tmp_path)
+    assert (run.status in (0, 3), "找不到" in run.err) == (True, asked), run.err
+
+
+@pytest.mark.parametrize("again", [(1, 27, 47, 58), (3, 5, 18, 24, 27)])
+def test_some_ballots_typed_again_under_their_own_numbers(again: tuple[int, ...], tmp_path: Path) -> None:
+    files = typed(tmp_path, {"一组": range(1, 61), "小王": again})
+    said = tally("count", *files, "--seats", 3, cwd=tmp_path).err
+    assert ("T355" in said, "没有票号" in said) == (True, False), said

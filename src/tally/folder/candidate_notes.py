@@ -90,7 +90,7 @@ def puts_in_doubt(note: str) -> bool:
         return False
     if _LEAVES.search(note) or _DENIES.search(note) or _FAILS.fullmatch(note) or surely_bars(note):
         return True
-    return bool(_NOT_HERE.search(note)) or not (_DESCRIBES.search(note) or _ATTENDS.fullmatch(note))
+    return not (_DESCRIBES.search(note) or _ATTENDS.fullmatch(note))
 
 
 def unread_notes(table: Table, rows: Sequence[Row]) -> list[tuple[str, ...]]:
@@ -182,7 +182,7 @@ def doubting_notes(table: Table, rows: Sequence[Row], candidates: Sequence[Candi
         others += (said[0] for text in own if (said := _STRUCK_OFF.search(text)))
         remarks, others = ([_IN_PLACE_OF.sub("", text) for text in texts] for texts in (remarks, others))
         rare = (text for text in remarks if text and common[text] <= max(len(rows) // 2, 1))
-        unknown = (text for text in rare if puts_in_doubt(text))
+        unknown = (text for text in rare if puts_in_doubt(text) or (text == who.remark and _NOT_HERE.search(text)))
         leaves = next(filter(_LEAVES.search, filter(None, (*remarks, *others))), "")
         yield leaves or gone or next(unknown, "") or _in_brackets(row, who) or odd.get(row.number, "")
 

@@ -23,11 +23,12 @@ _NO_PERSON_S = {
 
 def headed_again(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
     """Warn of headings that come again before a page is full, with no numbers that run on below them (T278): another
-    list begins there."""
+    list begins there. Where it has a title, that is what decides."""
     for before, row in pairwise(rows[:_A_PAGE]):
         unnumbered = not any(text.strip().isdecimal() for text in table.rows[row.number][: row.columns["name"]])
         for number in range(before.number + 1, row.number) if unnumbered else ():
-            if table.rows[number] == table.rows[rows[0].number - 1]:
+            titled = number - 1 > before.number and "候选人" in "".join(table.rows[number - 1])
+            if not titled and table.rows[number] == table.rows[rows[0].number - 1]:
                 found = say("表头在这里又出现了一次，下面的人与上面的算作同一种选票的候选人")
                 yield warning(
                     "T278", table.place(number), found, say("是另一张名单的，移到另一张工作表；是接着的一页的，不用改")

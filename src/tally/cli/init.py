@@ -98,7 +98,8 @@ def command(
     if found:
         from tally.cli.left_behind import left_behind
 
-        behind = left_behind(found, election, [file for file in copies.values() if isinstance(file, Path)], directory)
+        originals = [file for file in copies.values() if isinstance(file, Path)]
+        behind = left_behind(found, election, originals, [*rulings.values(), *directory.glob("*")])
     contents = {name: file.read_bytes() for name, file in (copies | rulings).items()}
     for path in write_scaffold(directory, {**scaffold(election, console.translate), **contents}):
         console.wrote(path)

@@ -22,9 +22,11 @@ from tally.records.second_thoughts import not_counted
 _TAKE_IT_ALONG = say("是这次选举的，放进选举目录，计票时就会核对；用不着的，不用管")
 
 
-def left_behind(found: BallotsAlone, election: NewElection, copied: Collection[Path], folder: Path) -> list[Problem]:
-    """Warn once of each file that stays behind and bears on the count. To be asked before the copies are written
-    into the `folder`, where they would otherwise pass for second entries."""
+def left_behind(
+    found: BallotsAlone, election: NewElection, copied: Collection[Path], at_hand: Collection[Path]
+) -> list[Problem]:
+    """Warn once of each file that stays behind and bears on the count; those `at_hand` the folder will have as well.
+    To be asked before the copies are written, which would otherwise pass for second entries."""
     teams = [*teams_left_behind(copied)]
     books = hand_counts_left_behind(copied, election.contests)
     said = [
@@ -34,7 +36,7 @@ def left_behind(found: BallotsAlone, election: NewElection, copied: Collection[P
     ]
     beside = {path for home in {Path(), *(file.parent for file in copied)} for path in home.glob("[!.]*")}
     if copied and beside.difference(copied):  # else no time is spent on counting
-        said += _as_a_trial_would(found, election, [*copied, *map(_file, said), *folder.glob("*")])
+        said += _as_a_trial_would(found, election, [*copied, *map(_file, said), *at_hand])
     return said
 
 

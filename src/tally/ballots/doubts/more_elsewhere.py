@@ -15,7 +15,7 @@ from tally.ballots.layouts.tallies.tally_blocks import is_sum
 from tally.ballots.other_team import ANOTHER_BOX, not_added, not_counted, teams_named
 from tally.ballots.team_column import TEAMS_IN_ALL
 from tally.domain.ballot import Batch
-from tally.domain.count import AnyPile
+from tally.domain.count import AnyPile, Tallied
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.numerals import number_in_words
@@ -86,6 +86,8 @@ def _other_pages(grids: Sequence[Grid]) -> Iterator[Problem]:
 
 def _other_teams(grids: Sequence[Grid], piles: Sequence[AnyPile]) -> Iterator[Problem]:
     named = {team for pile in piles if isinstance(pile, Batch) for team in pile.teams}
+    tallied = {pile.team for pile in piles if isinstance(pile, Tallied)}
+    named |= tallied if all(len(teams_named(team)) == 1 for team in tallied) else set()
     there = len(named) or len({team for grid in grids for team in teams_named(grid.sheet)})
     notes = ((grid, grid.texts[code]) for grid in grids for code in grid.texts.words)
     for grid, text in notes if there else ():

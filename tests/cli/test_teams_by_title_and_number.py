@@ -37,6 +37,12 @@ def test_a_tally_sheet_that_is_called_a_recount(tmp_path: Path) -> None:
     assert "注意 T322" in stacked(tmp_path, ["一组计票单", "二组计票单", "三组计票单", "三组计票单（复核）"])
 
 
+@pytest.mark.parametrize(("teams", "asked"), [("一二三", True), ("一二三四", False)])
+def test_the_last_of_so_many_tally_sheets(teams: str, asked: bool, tmp_path: Path) -> None:
+    assert ("只见到3组" in (said := stacked(tmp_path, map("{}组计票单（共4组）".format, teams)))) == asked
+    assert said.count("T878") == asked
+
+
 def typed(folder: Path, teams: Mapping[str, Iterable[int]]) -> list[str]:
     chance = Random(5)
     for team, numbers in teams.items():
@@ -75,3 +81,25 @@ def test_some_ballots_typed_again_under_their_own_numbers(again: tuple[int, ...]
     files = typed(tmp_path, {"一组": range(1, 61), "小王": again})
     said = tally("count", *files, "--seats", 3, cwd=tmp_path).err
     assert ("T355" in said, "没有票号" in said) == (True, False), said
+
+
+def in_their_folders(folder: Path) -> list[str]:
+    for team in ("一组", "二组"):
+        (folder / team).mkdir()
+    return typed(folder, {"一组/票": range(1, 31), "二组/票": range(31, 61)})
+
+
+def test_teams_that_call_their_files_alike_reach_the_count_by_the_lines_printed(tmp_path: Path) -> None:
+    run = tally("count", *in_their_folders(tmp_path), "--seats", 3, cwd=tmp_path)
+    for command in ("init", "count"):
+        words = (run.out + run.err).rpartition(f"tally {command} ")[2].splitlines()[0].split()
+        run = tally(command, *words, cwd=tmp_path)
+    assert "计入2摞：一组/票 30张、二组/票 30张" in run.out, run
+
+
+def test_rulings_that_stay_behind_are_named_once(tmp_path: Path) -> None:
+    files = in_their_folders(tmp_path)
+    for team, ballot in (("一组", 1), ("二组", 31)):
+        ruling = f'contest = "committee"\nballot = "{ballot}"\nread_as = "void"\nby = "监票人"\nreason = "有记号"'
+        (tmp_path / team / "rulings.toml").write_text(f"[[ruling]]\n{ruling}", "utf-8")
+    assert tally("init", "选举", "--from", *files, "--seats", 3, cwd=tmp_path).err.count("T511") == 1

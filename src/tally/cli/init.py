@@ -87,7 +87,8 @@ def command(
     )
     ballots = max(contest.ballots for contest in found.contests) if found else None
     election = _asked(console, directory, title, congress, entitled, present, ballots)
-    copies = _copied(found.files, directory) if found else {}
+    named = _in_the_folder(found.files if found else ())
+    copies = {name: file for file, name in named.items() if file.resolve() != directory.resolve() / name}
     election = replace(
         election,
         contests=_contests(found) if found else tuple(_with_seats(console, BODIES, given)),
@@ -110,8 +111,8 @@ def command(
     if copies:
         files = tuple(str(directory / name) for name in copies)
         console.note(say("录入表已复制为 {files}：从现在起只算这里的，要改就改这里的，改原来的文件不算", files=files))
-    console.tell(unread_rulings(Path(), [*copies, *(one.as_posix() for one in rulings.values())]) if copies else ())
-    console.tell(behind)
+    unread = [*unread_rulings(Path(), [*copies, *(one.as_posix() for one in rulings.values())])] if copies else []
+    console.tell([*unread, *(one for one in behind if one.place not in {said.place for said in unread})])
     if unsure := tuple(one.office for one in (found.contests if found else ()) if not one.names_an_office):
         console.note(
             say(
@@ -124,7 +125,8 @@ def command(
     console.tell(found.doubts if found else ())
     if found and not election.title:
         console.note(say("election.toml 里大会的名称还带着“×”：计票以前填好 title、unit、term，否则不能打印文书"))
-    console.note(_next_step(election, directory, found.files if found else ()))
+    there = [replace(one, file=directory / named[one.file]) for one in (found.files if found else ())]
+    console.note(_next_step(election, there))
 
 
 def _with_seats(console: Console, bodies: Sequence[Contest], seats: Sequence[int] | None) -> Iterator[Contest]:
@@ -159,16 +161,20 @@ def _contests(found: BallotsAlone) -> tuple[Contest, ...]:
     )
 
 
-def _copied(files: Sequence[SheetPath], directory: Path) -> dict[str, Path]:
-    """Return the ballot files by the names they get in the folder; one that lies there already stays as it is.
+def _in_the_folder(given: Sequence[SheetPath]) -> dict[Path, str]:
+    """Return the name that each ballot file gets in the folder. Teams that all call theirs alike keep their own folders.
 
     Raises `Problems` (T327) where one would take the place of another.
     """
     from tally.ballots.files.paths import of_one_name
+    from tally.ballots.other_team import teams_named
 
-    there, named = directory.resolve(), {one.file.name: one.file for one in files}
-    refuse(of_one_name(one.file, named[one.file.name]) for one in files if named[one.file.name] != one.file)
-    return {name: file for name, file in named.items() if file.resolve().parent != there}
+    named = {one.file: one.file.name for one in given}
+    if len({*named.values()}) < len(named):
+        named |= {file: f"{file.parent.name}/{file.name}" for file in named if teams_named(file.parent.name)}
+    last = {name: file for file, name in named.items()}
+    refuse(of_one_name(file, last[name]) for file, name in named.items() if last[name] != file)
+    return named
 
 
 def _rulings(files: Collection[Path]) -> dict[str, Path]:
@@ -217,13 +223,13 @@ def _asked(
     )
 
 
-def _next_step(election: NewElection, directory: Path, given: Sequence[SheetPath]) -> Message:
+def _next_step(election: NewElection, given: Sequence[SheetPath]) -> Message:
     if not election.listed:
         return say(
             "下一步：改好 election.toml 里写着“改”的地方，在 candidates.xlsx 填写候选人；看名单：tally candidates"
         )
     figures = {"entitled": election.entitled, "present": election.present}
-    files = " ".join(argument(str(replace(one, file=directory / one.file.name))) for one in given)
+    files = " ".join(argument(str(one)) for one in given)
     return say(
         "应到写的是{entitled}名，实到{present}名：在 election.toml 核对、改正，然后计票：tally count {files}",
         **figures,

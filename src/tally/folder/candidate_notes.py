@@ -86,6 +86,10 @@ def denies(text: str) -> bool:
 
 def puts_in_doubt(note: str) -> bool:
     """Whether a note is not known merely to describe a person."""
+    return _is_no_description(note) or (bool(_NOT_HERE.search(note)) and not _CLEARS.fullmatch(note))
+
+
+def _is_no_description(note: str) -> bool:
     if _CLEARS.fullmatch(note):
         return False
     if _LEAVES.search(note) or _DENIES.search(note) or _FAILS.fullmatch(note) or surely_bars(note):
@@ -182,7 +186,8 @@ def doubting_notes(table: Table, rows: Sequence[Row], candidates: Sequence[Candi
         others += (said[0] for text in own if (said := _STRUCK_OFF.search(text)))
         remarks, others = ([_IN_PLACE_OF.sub("", text) for text in texts] for texts in (remarks, others))
         rare = (text for text in remarks if text and common[text] <= max(len(rows) // 2, 1))
-        unknown = (text for text in rare if puts_in_doubt(text) or (text == who.remark and _NOT_HERE.search(text)))
+        noted = (who.remark, *named)  # what further columns say is quoted under the result
+        unknown = (text for text in rare if (puts_in_doubt if text in noted else _is_no_description)(text))
         leaves = next(filter(_LEAVES.search, filter(None, (*remarks, *others))), "")
         yield leaves or gone or next(unknown, "") or _in_brackets(row, who) or odd.get(row.number, "")
 

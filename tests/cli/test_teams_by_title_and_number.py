@@ -103,3 +103,33 @@ def test_rulings_that_stay_behind_are_named_once(tmp_path: Path) -> None:
         ruling = f'contest = "committee"\nballot = "{ballot}"\nread_as = "void"\nby = "监票人"\nreason = "有记号"'
         (tmp_path / team / "rulings.toml").write_text(f"[[ruling]]\n{ruling}", "utf-8")
     assert tally("init", "选举", "--from", *files, "--seats", 3, cwd=tmp_path).err.count("T511") == 1
+
+
+@pytest.mark.parametrize(
+    "titles",
+    [
+        ["第一代表团一组计票单", "第二代表团一组计票单", "第三代表团一组计票单"],
+        ["一组计票单", "二组计票单", "一组计票单（流动票箱）"],
+        ["一组计票单", "二、三组计票单", "四组计票单"],
+        [f"计票单 2026.12.5 {team}组" for team in "123"],
+        ["说明：计票员3人一组，计票结果当场签字"] * 3,
+    ],
+)
+def test_titles_of_honest_teams(titles: list[str], tmp_path: Path) -> None:
+    said = stacked(tmp_path, titles)
+    assert ("T378" in said, "T322" in said, "T872" in said) == (True, False, False), said
+
+
+def test_a_title_that_also_names_who_watched(tmp_path: Path) -> None:
+    assert "T322" in stacked(tmp_path, ["第一组计票单（二组监票）", *["第二组计票单（三组监票）"] * 2])
+
+
+@pytest.mark.parametrize(
+    "teams",
+    [
+        {"一组": [*range(1, 31), *range(91, 99)], "二组": range(31, 61), "三组": range(61, 91)},
+        {"一组": [*range(1, 31), *range(201, 206)], "二组": range(1, 31)},
+    ],
+)
+def test_a_team_that_took_on_the_last_ballots(teams: dict[str, Iterable[int]], tmp_path: Path) -> None:
+    assert not tally("count", *typed(tmp_path, teams), "--seats", 3, cwd=tmp_path).err

@@ -162,7 +162,7 @@ def _contests(found: BallotsAlone) -> tuple[Contest, ...]:
 
 
 def _in_the_folder(given: Sequence[SheetPath]) -> dict[Path, str]:
-    """Return the name that each ballot file gets in the folder. Teams that all call theirs alike keep their own folders.
+    """Return the name that each ballot file gets in the folder. Teams that call theirs alike keep their folders.
 
     Raises `Problems` (T327) where one would take the place of another.
     """

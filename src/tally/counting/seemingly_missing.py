@@ -123,7 +123,7 @@ def seemingly_missing(
         lacking = _nobody_has(lacking_in_series(of_teams), of_teams)
     lacking = lacking or ([] if teams else _lacking_otherwise(files))
     lacking = lacking or _lacking_otherwise([sheet for sheet in sheets if re.fullmatch(r"[①-⑨]|\d[^\W\d]{2,8}", sheet)])
-    lacking = lacking or _lacking_among(sheets)
+    lacking = lacking or _lacking_among(sheet for sheet in sheets if not re.search(ONE_TEAM, sheet.partition(" › ")[0]))
     pages = {sheet for sheet in sheets if re.fullmatch("第.{1,3}[页摞批]", sheet)}
     lacking = lacking or lacking_in_series(pages) or lacking_by_letter({*map(called, files), *sheets})
     lacking = lacking or lacking_by_range({*map(called, files), *sheets})
@@ -142,20 +142,22 @@ def seemingly_missing(
             where = next(alone, where).partition(" › ")[0]
             break
     else:
-        own = (pile for some in piles for pile in some if pile.name.partition(" › ")[0] in teams)
-        for pile, inside in islice(((pile, inside) for pile in own if (inside := _within_a_team(pile))), 1):
+        own = ((pile, some) for some in piles for pile in some if pile.name.partition(" › ")[0] in teams)
+        for pile, inside in islice(((pile, inside) for pile, some in own if (inside := _within_a_team(pile, some))), 1):
             clue, where = say("没有票号{numbers}；{more}", numbers=inside, more=clue), pile.name.partition(" › ")[0]
     remedy = say("对照选票查找漏录的票，核对实到人数和收回张数")
     return [] if clue is NOTHING else [warning("T872", where, say("{clue}选票可能不全", clue=clue), remedy, "I1")]
 
 
-def _within_a_team(pile: Entered) -> tuple[str, ...]:
-    """Return the stretches that lack in the midst of one team's ballots: no other team begins at 21 there."""
+def _within_a_team(pile: Entered, all_piles: Sequence[Entered]) -> tuple[str, ...]:
+    """Return the stretches that lack in the midst of one team's ballots, where no other team's numbers begin."""
     starts, stops = pile.numbers.runs
     if pile.teams[1:] or pile.numbers.size != pile.ballots or len(starts) > MOST_IN_A_ROW + 1:
         return ()
     between = map(range, stops[:-1].tolist(), starts[1:].tolist())
-    return tuple(f"{gap[0]}–{gap[-1]}" for gap in between if MOST_IN_A_ROW < len(gap) <= _EARLY and gap[-1] % 100)
+    stretches = [gap for gap in between if MOST_IN_A_ROW < len(gap) <= _EARLY and gap[-1] % 100]
+    firsts = {first for other in all_piles if stretches for first in other.numbers.runs[0].tolist()}
+    return tuple(f"{gap[0]}–{gap[-1]}" for gap in stretches if gap[0] not in firsts)
 
 
 def _nobody_has(lacking: Iterable[str], names: Iterable[str]) -> list[str]:

@@ -31,7 +31,9 @@ def numbered_twice(piles: Sequence[Pile], *, each_from_one: bool) -> Iterator[Pr
 def _is_from_one(numbers: Numbers) -> bool:
     """Whether a pile has a numbering of its own, and not some ballots picked from another, the first among them."""
     _, stops = numbers.runs
-    return numbers.has("1") and int(stops.max(initial=0)) <= _PICKED * numbers.size + 1
+    if not numbers.has("1"):
+        return False
+    return int(stops.max(initial=0)) <= _PICKED * numbers.size + 1 or 2 * int(stops.min()) > numbers.size + 2
 
 
 def _in_two_piles(piles: Sequence[Pile]) -> Iterator[Problem]:

@@ -24,6 +24,7 @@ from math import comb, factorial, prod
 import numpy as np
 import numpy.typing as npt
 
+from tally.counting.heaps import are_stacked
 from tally.counting.patterns import KEPT, Groups, Order, Patterns
 from tally.counting.twice.even_deal import TEAMS, too_alike
 from tally.counting.twice.out_of_step import in_step
@@ -97,14 +98,21 @@ def find_copies(parts: Sequence[Mapping[str, Patterns]]) -> list[Copy]:
 def _in_the_same_rows(parts: Sequence[Mapping[str, Patterns]], pairs: int) -> Iterator[Copy]:
     """Yield parts that agree row for row: in one contest, or in all, a row of each taken for one ballot. A
     handful of rows is never refused: ways of laying ballots that nobody here knows may bring that about."""
+    mixed = [all(map(_is_mixed, part.values())) for part in parts] if 1 < len(parts) <= TEAMS else []
     for (first, one), (second, other) in combinations(enumerate(parts), 2) if len(parts) <= TEAMS else ():
         views = [(one[contest].order, other[contest].order) for contest in sorted({*one} & {*other})]
         if len(views) > 1:
             mine, theirs = map(abreast, zip(*views, strict=True))
             views.append((mine[: len(theirs)], theirs[: len(mine)]))
-        for same in (row_for_row(*view, FEWEST_LEFT) for view in views):
+        left = FEWEST_LEFT if mixed[first] and mixed[second] else FEWEST
+        for same in (row_for_row(*view, left) for view in views):
             if same.once_in and (evidence := _log2(same.once_in**2, (pairs * len(views)) ** 2)) >= SAID:
                 yield Copy(first, second, same.agree, evidence if same.agree >= FEWEST else SAID, same.rows)
+
+
+def _is_mixed(pile: Patterns) -> bool:
+    """Whether a pile is known not to lie in stacks, whose rare ballots meet at the same end of each."""
+    return pile.marks is not None and not are_stacked(pile.marks)
 
 
 def _sorted_anew(parts: Sequence[Mapping[str, Patterns]], pairs: int) -> Iterator[Copy]:

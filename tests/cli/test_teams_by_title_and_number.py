@@ -100,7 +100,7 @@ def test_teams_that_call_their_files_alike_reach_the_count_by_the_lines_printed(
 def test_rulings_that_stay_behind_are_named_once(tmp_path: Path) -> None:
     files = in_their_folders(tmp_path)
     for team, ballot in (("一组", 1), ("二组", 31)):
-        ruling = f'contest = "committee"\nballot = "{ballot}"\nread_as = "void"\nby = "监票人"\nreason = "有记号"'
+        ruling = f'contest = "committee"\nballot = "{ballot}"\ncolumn = ""\nread_as = "void"\nby = "甲"\nreason = "乙"'
         (tmp_path / team / "rulings.toml").write_text(f"[[ruling]]\n{ruling}", "utf-8")
     assert tally("init", "选举", "--from", *files, "--seats", 3, cwd=tmp_path).err.count("T511") == 1
 

@@ -5,6 +5,7 @@ An election knows how many ballots there are, and refuses fewer. A trial count h
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from itertools import islice, product
 
@@ -12,7 +13,8 @@ from tally.ballots.by_hand.figures import noted_for_each
 from tally.ballots.by_hand.labels import VOTES, WITHHELD, is_other_list
 from tally.ballots.by_hand.results import approvals, teams_among
 from tally.ballots.layouts.tallies.tally_blocks import is_sum
-from tally.ballots.other_team import ANOTHER_BOX, not_added, not_counted, teams_named
+from tally.ballots.layouts.tallies.titled_teams import team_in_title
+from tally.ballots.other_team import ANOTHER_BOX, not_added, not_counted, team_called, teams_named
 from tally.ballots.team_column import TEAMS_IN_ALL
 from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile, Tallied
@@ -25,6 +27,8 @@ from tally.sheets.grid import Grid
 
 _GOES_ON = regex(r"(?i)^(sheet|工作表)\d+$|续|页")
 _OF_VOTES = regex("[票○√圈正]|赞成|同意")
+_SEVERAL = regex("[、和至~～—-]")
+_NAMED = 5  # teams
 _PAGE, _PAGES = regex(r"第\s*(\d{1,3})\s*页"), regex(r"共\s*(\d{1,3})\s*页")
 
 
@@ -40,7 +44,7 @@ def more_elsewhere(
         return
     if election.numbering == "unique":  # of several files each may be a page
         yield from _other_pages(read)
-        yield from _other_teams(read, piles)
+        yield from [*_other_teams(read, piles)] or _gap_in_titles(read, piles, election)
     else:
         yield from _too_few_for_the_teams(read, piles[0], election)
     for grid in (grid for grid in aside if not grid.rows and teams_named(grid.sheet)):
@@ -86,9 +90,11 @@ def _other_pages(grids: Sequence[Grid]) -> Iterator[Problem]:
 
 def _other_teams(grids: Sequence[Grid], piles: Sequence[AnyPile]) -> Iterator[Problem]:
     named = {team for pile in piles if isinstance(pile, Batch) for team in pile.teams}
-    tallied = {pile.team for pile in piles if isinstance(pile, Tallied)}
-    named |= tallied if all(len(teams_named(team)) == 1 for team in tallied) else set()
-    there = len(named) or len({team for grid in grids for team in teams_named(grid.sheet)})
+    there = (
+        len(named)
+        or len(_tallied_teams(grids, piles))
+        or len({team for grid in grids for team in teams_named(grid.sheet)})
+    )
     notes = ((grid, grid.texts[code]) for grid in grids for code in grid.texts.words)
     for grid, text in notes if there else ():
         said = TEAMS_IN_ALL.search(text)
@@ -96,6 +102,27 @@ def _other_teams(grids: Sequence[Grid], piles: Sequence[AnyPile]) -> Iterator[Pr
             found = say("表里写着“{text}”，文件里却只见到{count}组", text=said[0], count=there)
             yield warning("T878", grid.place(), found, say("对照选票查找漏录的票，核对实到人数和收回张数"))
             return
+
+
+def _tallied_teams(grids: Sequence[Grid], piles: Sequence[AnyPile]) -> set[tuple[int, str]]:
+    """Return the teams that the titles of tally sheets name, where every pile is one team's."""
+    if not all(isinstance(pile, Tallied) for pile in piles):
+        return set()
+    titles = {team_in_title(grid.texts[code]) for grid in grids for code in grid.texts.words} - {""}
+    teams = {team for title in titles if not _SEVERAL.search(title) for team in teams_named(title)}
+    return teams if len(teams) == max(Counter(pile.contest for pile in piles).values()) else set()
+
+
+def _gap_in_titles(grids: Sequence[Grid], piles: Sequence[AnyPile], election: Election) -> Iterator[Problem]:
+    """Warn where one sheet's titles skip a team, and its figures pass for all ballots (T872)."""
+    own = [pile for pile in piles if pile.contest == piles[0].contest]
+    expected = election.contest(own[0].contest).collected or election.attendance.present or 0
+    numbered = own[1:] and all(isinstance(pile, Tallied) and pile.team.isdecimal() for pile in own)
+    if numbered and sum(pile.ballots for pile in own) >= expected:
+        held = {number for number, _ in _tallied_teams(grids, piles)}
+        if lacking := tuple(team_called(at, "组") for at in range(1, max(held, default=0)) if at not in held):
+            found = say("{clue}选票可能不全", clue=say("找不到“{names}”；", names=lacking[:_NAMED]))
+            yield warning("T872", grids[0].place(), found, say("对照选票查找漏录的票，核对实到人数和收回张数"))
 
 
 def _too_few_for_the_teams(grids: Sequence[Grid], pile: AnyPile, election: Election) -> Iterator[Problem]:

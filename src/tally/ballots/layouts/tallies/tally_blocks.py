@@ -40,17 +40,9 @@ _SO_FAR = regex("累计|[前至到]|[-—~～、]|一二")
 COUNTED_AGAIN = "复[核点查计]|重[计点数录]|再[点数]"
 _OF_A_TEAM = r"(第.{1,4}|[\d一二三四五六七八九十]{1,3})(计票)?组|.{1,6}代表团|列席\w{0,3}"
 _NAMED_TEAM = regex(rf"({_OF_A_TEAM})([（(]?({COUNTED_AGAIN})[)）]?)?|复点|重[计点数]")
-_TITLE = regex(r"^(?!.*(至|[-—~～、]\s*第?.组)).*([计唱]票|统计)[单表]")  # of one team's count
-_PLAIN_TITLE = regex(  # no sentence, and of no place or box, which may each have a team 1
-    r"^(?!.*([注。，,团片箱点]|村(?![镇乡街])|社区|支部|会场|说明|以上|组\s*[、和至~～—-]\s*第?.组)).*([计唱]票|统计)([单表]|结果)"
-)
+_TITLE = regex(rf"^(?!.*(至|[-—~～、]\s*第?.组|{COUNTED_AGAIN})).*([计唱]票|统计)[单表]")  # of one team's first count
 _OFFICE = regex(r"([党纪]工?委|委员|书记|代表|计票[单表])\s*$")
-_NUMERAL = r"[\d一二三四五六七八九十]"
-_TEAM_IN_TITLE = regex(rf"第{_NUMERAL}{{1,3}}(?:计票)?组")
-_BARE_TEAMS = regex(
-    rf"(?<![共分为成前后第人每场、和至~～—-])(?<!{_NUMERAL})(?:第|(?:{_NUMERAL}[、和至~～—-]){{0,8}}){_NUMERAL}{{1,2}}(?:计票)?组(?!织)"
-)
-_SPACE_IN_WORDS = regex(r"(?<!\d)\s+|\s+(?!\d)")
+_TEAM_IN_TITLE = regex(r"第[\d一二三四五六七八九十]{1,3}(?:计票)?组")
 _ONCE_MORE = regex("正字|[划画]记|大写")  # the same figure in strokes or in words is no second team
 IN_STROKES, _VOTES = regex(r"[（(]正[)）]"), regex("得?票数")
 _BLANK_LINE = regex(r"[\s_＿]{0,12}(\d{1,9})[\s_＿]{0,12}(?=张)")  # of a printed form, typed into
@@ -204,28 +196,6 @@ def sums_up(name: str, others: Sequence[str]) -> bool:
     return not others or bool(_SO_FAR.search(name)) or not all(are_other_teams(name, other) for other in others)
 
 
-def _team_in_title(text: str) -> str:
-    """Return the team, or the teams together, that a tally sheet's title names.
-
-    >>> [*map(_team_in_title, ("一组（共4组）计票单", "第3组计票单（二组监票）", "二、三组计票单", "计票单 12.5 1组"))]
-    ['一组', '第3组', '二、三组', '1组']
-    >>> {*map(_team_in_title, ("东片一组计票单", "以上第一组计票结果属实", "第一至三组计票单"))}
-    {''}
-    """
-    found = _TEAM_IN_TITLE.findall("".join(text.split())) if _TITLE.search(text) else []
-    if not found and _PLAIN_TITLE.search(text):
-        found = _BARE_TEAMS.findall(_SPACE_IN_WORDS.sub("", text))
-    return found[0] if len(found) == 1 else ""
-
-
-def recount_above(grid: Grid, block: Block) -> str:
-    """Return 三组复核 where the title over some figures calls them a team's second count, and so not the team's own."""
-    for text in (text for row in range(block.top, block.row) for text in block.own(grid.row_texts(row))):
-        if (again := re.search(COUNTED_AGAIN, text)) and (team := _team_in_title(text)):
-            return team + again[0]
-    return ""
-
-
 def team_above(grid: Grid, block: Block) -> str:
     """Return the name of the team, which stands over its figures; "" where nothing does."""
     if block.across is not None:
@@ -240,7 +210,8 @@ def team_above(grid: Grid, block: Block) -> str:
             if _NAMED_TEAM.fullmatch("".join(text.split())):
                 return text.strip()
     above = [text for row in range(block.top, block.row) for text in grid.row_texts(row)]
-    teams = filter(None, (_team_in_title(text) for text in above if not re.search(COUNTED_AGAIN, text)))
+    titled = (_TEAM_IN_TITLE.findall("".join(text.split())) for text in above if _TITLE.search(text))
+    teams = (found[0] for found in titled if len(found) == 1)
     return next(chain((text.strip() for text in above if is_sum(text)), teams), "")
 
 

@@ -21,13 +21,13 @@ from tally.ballots.layouts.tallies.tally_blocks import (
     blocks_of,
     figure_of,
     is_sum,
-    recount_above,
     sums_up,
     team_above,
     votes_column,
 )
 from tally.ballots.layouts.tallies.tally_cells import has_numbers
 from tally.ballots.layouts.tallies.team_pile import called, candidates_of, team_pile
+from tally.ballots.layouts.tallies.titled_teams import titled_twice
 from tally.ballots.layouts.tallies.whose_figures import of_other_people
 from tally.ballots.layouts.tallies.whose_write_ins import whose_teams, whose_write_ins
 from tally.ballots.other_team import teams_named
@@ -62,7 +62,7 @@ def tally_sheet(grid: Grid, contests: Sequence[Contest], setting: Setting) -> li
     found: dict[str, tuple[Contest, list[Tallied], list[Problem]]] = {}
     read: list[tuple[Block, Contest]] = []
     for number, block in enumerate(blocks, start=1):
-        label = team_above(grid, block) or recount_above(grid, block) or (str(number) if len(blocks) > 1 else "")
+        label = team_above(grid, block) or (str(number) if len(blocks) > 1 else "")
         if is_sum(label) and len(blocks) == 1 and teams_named(grid.sheet) and not is_sum(grid.sheet):
             label = ""  # 计票汇总表 over one team's figures
         if is_sum(label) and not _filled(grid, block):
@@ -87,8 +87,11 @@ def tally_sheet(grid: Grid, contests: Sequence[Contest], setting: Setting) -> li
         read.append((block, contest))
         piles += [pile] if pile else []
         said += problems or _other_sum(grid, block)
+    twice = (
+        [] if any(one.code == "T322" for _, _, said in found.values() for one in said) else [*titled_twice(grid, read)]
+    )
     lost = _outside(grid, blocks, [contest for contest, _, _ in found.values()])
-    lost += (*whose_write_ins(grid, read, setting.contests or contests), *whose_teams(grid, read))
+    lost += (*whose_write_ins(grid, read, setting.contests or contests), *whose_teams(grid, read), *twice)
     return [
         Part(contest, "tally-sheet", tallied=tuple(piles), problems=(*dict.fromkeys(said), *lost, _unseen(grid)))
         for contest, piles, said in found.values()

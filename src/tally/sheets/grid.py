@@ -84,6 +84,7 @@ class Grid:
     manual: bool = False  # whether the workbook is set to recalculate only when told to
     linked: bool = False  # whether formulas take values from another workbook
     resorted: Area | None = None  # the range whose rows were sorted last
+    filtered: tuple[Area, ...] = ()  # ranges under filter buttons
     formula_cells: frozenset[tuple[int, int]] = frozenset()  # in the first rows, as `cell_of` gives them
     _heads: dict[tuple[int, bool], list[int]] = field(init=False, default_factory=dict, repr=False, compare=False)
 
@@ -117,6 +118,7 @@ class Grid:
             manual=scan.manual,
             linked=scan.linked,
             resorted=scan.resorted,
+            filtered=tuple(scan.filtered),
             formula_cells=frozenset(scan.formula_cells),
             comments=scan.comments,
             shapes=scan.shapes,

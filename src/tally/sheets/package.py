@@ -21,7 +21,17 @@ from tally.domain.regex import regex
 from tally.sheets.cell_check import check_cells
 from tally.sheets.notes import Notes, comments_of, shapes_of
 from tally.sheets.shared_texts import lengths_of_texts, volume_of_texts
-from tally.sheets.sheet_scan import CHUNK, MOST_FLAWS, CrowdedSheet, DamagedSheet, Passed, Scan, scan_sheet
+from tally.sheets.sheet_scan import (
+    CHUNK,
+    MOST_FLAWS,
+    MOST_TABLES,
+    CrowdedSheet,
+    DamagedSheet,
+    Passed,
+    Scan,
+    note_sorting,
+    scan_sheet,
+)
 from tally.sheets.styles import Colours, Looks, read_styles, rich_texts
 from tally.sheets.two_faced import two_faced
 
@@ -107,8 +117,13 @@ class Archive:
         return Problems([error(code, self.shown, found, remedy)])
 
     def add_notes(self, sheet: str, scan: Scan, binary: Callable[[bytes], Notes] | None = None) -> None:
-        """Add to the scan of a sheet's part its comments, which may be `binary`, and its shapes (T306, T307)."""
-        for kind, part in self._relations(sheet).values():
+        """Add to the scan of a sheet's part its comments, which may be `binary`, its shapes, and how its tables were
+        sorted (T306, T307)."""
+        related = self._relations(sheet).values()
+        tables = (part for kind, part in related if kind == "table" and part in self.names and not binary)
+        for part in islice(tables, MOST_TABLES):
+            note_sorting(self.small(part) if self.size(part) < ALIKE << 2 else b"", scan)
+        for kind, part in related:
             if kind in ("comments", "threadedComment", "drawing") and part in self.names:
                 if self.size(part) > MOST_NOTES:
                     found, remedy = say("批注或图形多得不像录入表"), say("删去批注和图形，或把选票行复制到新工作簿")

@@ -28,6 +28,7 @@ from tally.sheets.table import Area, Flaw, column_of
 CHUNK = 1 << 22
 LAST_COLUMN = 1 << 14
 MOST_FLAWS = 1 << 19  # cells of a sheet that cannot be trusted
+MOST_TABLES = 16  # of a sheet
 COUNTED_AT_ONCE = 1 << 17  # bytes; so much stays in the processor's cache
 LOOKED_AT = 1 << 12  # bytes looked through closely where a cell stands to the right of those met so far
 _ADDRESS = regex(rb"""\br=["']([A-Z]{1,3})([0-9]{1,7})["']""")
@@ -45,6 +46,7 @@ _RANDOM = regex(rb"RAND(?:BETWEEN|ARRAY)?\(")
 FORMULA_ROWS = 256  # as far as tally sheets and heaps go
 _LINK = regex(rb"\[(?:\d{1,4}|[^<\[\]]{1,99}\.xls.?)\][^<!\[]{0,200}!")  # =[1]一组!B2
 _RANGE = regex(rb"""\bref=["']\$?([A-Z]{1,3})\$?([0-9]{1,7}):\$?([A-Z]{1,3})\$?([0-9]{1,7})["']""")
+_FILTERED = regex(rb"autoFilter\s[^<>]{0,300}?" + _RANGE.pattern)
 _SORTED = regex(rb"sortState(?![^<>]{0,300}columnSort=.[1t])[^<>]{1,300}?" + _RANGE.pattern)
 # A cell and what is in it; no other cell is, so that cells which are never closed are not searched through again.
 _CELL = rb"<PREFIXc(\s[^<>]*+)?(?:(?<=/)>|>([^<]*+(?:<(?!/?PREFIXc[\s/>])[^<]*+)*+)</PREFIXc>)"
@@ -70,7 +72,8 @@ class Scan:
     page headers and footers; `computed` counts the `formulas` by column, in formats whose formulas nobody reads;
     `formula_cells` are those of any format in the first `FORMULA_ROWS`;
     `drawn` are cells whose formula takes a random number; `manual` is whether formulas wait to be recalculated,
-    `linked` whether some take their values from another workbook; `resorted` is the range that was sorted last."""
+    `linked` whether some take their values from another workbook; `resorted` is the range that was sorted last,
+    `filtered` those under filter buttons, which sort them and nothing else."""
 
     flaws: dict[tuple[int, int], Flaw] = field(default_factory=dict)
     looks: Cells = field(default_factory=dict)
@@ -94,6 +97,7 @@ class Scan:
     manual: bool = False
     linked: bool = False
     resorted: Area | None = None
+    filtered: list[Area] = field(default_factory=list)
 
 
 Passed = Callable[[bytes, Scan], None]
@@ -133,8 +137,7 @@ def scan_sheet(stream: IO[bytes], looks: Looks | None = None, passed: Passed | N
             scan.merged += (_area(match) for match in _RANGE.finditer(chunk, chunk.index(b"mergeCell")))
         if _holds(chunk, b"g", b"conditionalFormatting"):
             scan.conditions += conditions_of(chunk, looks or Looks())
-        if _holds(chunk, b"S", b"sortState") and (sort := _SORTED.search(chunk)):
-            scan.resorted = _area(sort)
+        note_sorting(chunk, scan)
         if _holds(chunk, b"F", b"headerFooter"):
             scan.margins += margins_of(chunk)
         if _holds(chunk, b"V", b"dataValidation"):
@@ -146,6 +149,14 @@ def scan_sheet(stream: IO[bytes], looks: Looks | None = None, passed: Passed | N
     scan.looks = look_scan.cells
     scan.unplaced += look_scan.unplaced
     return scan
+
+
+def note_sorting(xml: bytes, scan: Scan) -> None:
+    """Add what a piece of a sheet, or one of its tables (套用表格格式), remembers of sorting."""
+    if _holds(xml, b"S", b"sortState") and (sort := _SORTED.search(xml)):
+        scan.resorted = _area(sort)
+    if _holds(xml, b"F", b"autoFilter") and len(scan.filtered) < MOST_TABLES and (buttons := _FILTERED.search(xml)):
+        scan.filtered.append(_area(buttons))
 
 
 def _chunks(stream: IO[bytes]) -> Iterator[bytes]:

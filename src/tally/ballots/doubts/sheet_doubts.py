@@ -191,10 +191,10 @@ def _tally_sheets(sheet: ReadSheet, reading: Reading) -> None:
 
 def _sorting_and_formulas(sheet: ReadSheet, piles: Sequence[Pile], reading: Reading) -> None:
     whole, grid, first = sheet.whole, sheet.grid, sheet.first_pile
-    if whole.resorted and whole.origin is None:
+    if (whole.resorted or whole.filtered) and whole.origin is None:
         from tally.ballots.doubts.sorted_apart import sorted_apart
 
-        reading.problems += sorted_apart(whole, whole.resorted, piles)
+        reading.problems += sorted_apart(whole, piles)
     if grid.formulas and piles:
         from tally.ballots.worked_out import heaps_by_remainder, marks_worked_out, with_numbers_worked_out
 

@@ -1,9 +1,9 @@
-"""A table of which only some columns were sorted (以当前选定区域排序): a workbook remembers what was sorted last."""
+"""A table of which only some columns were sorted (以当前选定区域排序): a workbook remembers the range."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
-from itertools import chain
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import chain, islice, product
 
 import numpy as np
 
@@ -12,6 +12,7 @@ from tally.ballots.layouts.arranging import Places
 from tally.ballots.layouts.long import headings_of
 from tally.ballots.layouts.tallies.tally_blocks import blocks_of, is_sum
 from tally.ballots.remarks import Pile
+from tally.ballots.traces.number_order import number_order
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.sheets.grid import Grid
@@ -20,25 +21,52 @@ from tally.sheets.table import Area, address
 Lines = tuple[Places, Places]
 """Cells that mean something only together, `rows[line, cell]` and `columns[line, cell]`."""
 
+_A_HALL = 5_000  # rows
+_SORT_BACK = say("对照原件；错了行的，用排序以前的文件或重录；这一列是排序以后才填的，不用改")
 
-def sorted_apart(grid: Grid, area: Area, piles: Sequence[Pile]) -> Iterator[Problem]:
-    """Warn where the sorted `area` cuts through ballots, or parts names from their marks or figures (T219).
+
+def sorted_apart(grid: Grid, piles: Sequence[Pile]) -> Iterator[Problem]:
+    """Warn where a sorted range cuts through ballots, or parts names from their marks or figures (T219).
 
     Without `piles` the sheet is a tally sheet. `grid` is the sheet as it was brought.
     """
-    ballots = (_of_ballots(pile) for pile in piles if pile.batch.ballots)
-    for lines in chain(ballots, _of_single_marks(grid)) if piles else _of_figures(grid):
+    yield from islice(chain(_as_remembered(grid, piles), _as_it_seems(grid, piles)), 1)
+
+
+def _as_remembered(grid: Grid, piles: Sequence[Pile]) -> Iterator[Problem]:
+    if area := grid.resorted:
+        ballots = (_of_ballots(pile) for pile in piles if pile.batch.ballots)
+        lines = chain(ballots, _of_single_marks(grid)) if piles else _of_figures(grid)
+        found = say("文件里记着 {cells} 单独排过序，这一列不在其中，可能已经对不上行", cells=_called(area))
+        yield from (warning("T219", where, found, _SORT_BACK) for where in _left_out(grid, area, lines))
+
+
+def _as_it_seems(grid: Grid, piles: Sequence[Pile]) -> Iterator[Problem]:
+    """Clearing a filter makes a workbook forget the sorting; the 票号 still show it."""
+    for area, pile in product(grid.filtered, piles if grid.rows <= _A_HALL else ()):
+        if pile.batch.ballots and number_order(pile.batch) is not None:
+            found = say(
+                "票号不是顺着的，筛选的范围 {cells} 又不含这一列：排过序的，可能已经对不上行", cells=_called(area)
+            )
+            yield from (
+                warning("T219", where, found, _SORT_BACK) for where in _left_out(grid, area, [_of_ballots(pile)])
+            )
+
+
+def _called(area: Area) -> str:
+    return f"{address(area.first_row, area.first_column)}:{address(area.last_row, area.last_column)}"
+
+
+def _left_out(grid: Grid, area: Area, groups: Iterable[Lines]) -> Iterator[str]:
+    """Yield where the columns begin that belong to rows of an `area`, lie outside it, and are not alike throughout."""
+    for lines in groups:
         rows, columns = np.broadcast_arrays(*lines)
         abreast = (area.first_row <= rows) & (rows <= area.last_row)
         moved = abreast & (area.first_column <= columns) & (columns <= area.last_column)
         for column in np.unique(columns[abreast & ~moved & moved.any(axis=1, keepdims=True)]).tolist():
             own = np.unique(rows[abreast])
             if len(np.unique(grid.codes[column, own])) > 1:
-                cells = f"{address(area.first_row, area.first_column)}:{address(area.last_row, area.last_column)}"
-                found = say("文件里记着 {cells} 单独排过序，这一列不在其中，可能已经对不上行", cells=cells)
-                remedy = say("对照原件；错了行的，用排序以前的文件或重录；这一列是排序以后才填的，不用改")
-                yield warning("T219", grid.place(int(own.min()), column), found, remedy)
-                return
+                yield grid.place(int(own.min()), column)
 
 
 def _of_ballots(pile: Pile) -> Lines:

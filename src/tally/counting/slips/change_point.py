@@ -14,6 +14,7 @@ from tally.domain.legend import Mark
 
 _SIDE = 15  # ballots at least, before and after
 _SQUARED_SPREADS = 22  # beyond chance though every row and every candidate is tried
+_SECOND = 9  # of another candidate, at the same row
 _APART = 28  # and though every stretch is
 _WAYS = 3  # of marking a ballot: a hall with no more of them is of one mind
 _VOTES = 6  # fewer may lie together by chance, however many spreads that is
@@ -26,12 +27,16 @@ def change_point(marks: Marks) -> tuple[int, int] | None:
         return None
     so_far = np.cumsum(marks == int(Mark.APPROVE), axis=1, dtype=np.int64)
     cuts, votes = np.arange(_SIDE, ballots - _SIDE + 1), so_far[:, -1:]
-    off = np.abs(so_far[:, cuts - 1] * ballots - cuts * votes)
+    ahead = so_far[:, cuts - 1] * ballots - cuts * votes
+    off = np.abs(ahead)
     variance = np.maximum(cuts * (ballots - cuts) * votes * (ballots - votes), 1)
     squares = off**2 * ballots // variance * (off >= _VOTES * ballots)
     who, at = divmod(int(squares.argmax()), len(cuts))
     sides = np.split(marks, [at + _SIDE], axis=1)
-    if squares[who, at] < _SQUARED_SPREADS or any(in_heaps(side, who + 1, 2) or _is_a_heap(side) for side in sides):
+    # One mixed side in twenty looks sorted by two spreads. That must not hide two who have exchanged their shares.
+    gained = np.sign(ahead[:, at]) == -np.sign(ahead[who, at])
+    spreads = 3 if (gained & (squares[:, at] >= _SECOND) & (3 * off[:, at] >= 2 * off[who, at])).any() else 2
+    if squares[who, at] < _SQUARED_SPREADS or any(in_heaps(one, who + 1, spreads) or _is_a_heap(one) for one in sides):
         return None
     return None if sum(map(is_sort_key, marks)) == 1 else (who, at + _SIDE)
 

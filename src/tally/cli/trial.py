@@ -52,7 +52,7 @@ def try_count(
     from tally.counting.trial import trial_election
     from tally.documents.trial_page import trial_page
     from tally.names.unlike_names import unlike_names
-    from tally.records.beside.other_files import slips_beside
+    from tally.records.beside.other_files import among_teams, slips_beside
     from tally.records.count_election import count_election
     from tally.records.questions.fewer_ballots import is_of_a_folder
     from tally.records.questions.look_first import look_first
@@ -104,6 +104,8 @@ def try_count(
         lacking = any(one.code == "T872" for one in (*remarks, *strange))
         twice = any(one.code == "T322" for one in (*remarks, *strange))
         for sentence in () if present or collected or lacking or twice else part_of_the_hall(canvass):
+            console.show(sentence)
+        for sentence in () if present or collected else among_teams(canvass, strange):
             console.show(sentence)
         for sentence in () if present or collected or twice else more_than_the_hall(canvass):
             console.show(sentence)

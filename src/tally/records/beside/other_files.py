@@ -14,6 +14,7 @@ from tally.ballots.notes.unused_text import Unused, quoted_line, remarks_on_cand
 from tally.ballots.rulings.rulings_file import SHEETS
 from tally.ballots.weighty_words import UNDOES, bears_on_the_count, weight
 from tally.counting.canvass import Canvass
+from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems
 from tally.domain.regex import regex
 from tally.names.titles import is_likely_name
@@ -27,6 +28,8 @@ from tally.sheets.workbook import open_workbook
 from tally.sheets.xlsx import Spreadsheet
 
 _KINDS = TEXTS | {".pdf", ".ofd", ".jpg", ".jpeg", ".png", ".heic", ".bmp", ".rtf", ".zip", ".rar", ".7z", ".fods"}
+_IN_PLACE_OF_A_SHEET = _KINDS - {".txt", ".md"} | {".lnk", ".url"}
+_NAMED = 5  # files
 _OF_BALLOTS = regex("[选张号废效疑]票|[党纪]委[票0-9]|[列行]录")
 _CHANGED_TO = regex("应?(改|[更改]正)[为成]")
 _SHORT = 400  # bytes; a longer text is a speech or a method
@@ -72,6 +75,20 @@ def slips_beside(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Unused]:
         undoing = (text for text in texts if weight(text) == UNDOES) if len(texts) <= _FEW else ()
         if ours := [text for text in undoing if _OF_BALLOTS.search(text) or is_against(text, people)]:
             yield Unused(path.as_posix(), tuple(quoted_line([text]) for text in ours), len(ours))
+
+
+def among_teams(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Message]:
+    """Yield a sentence on what lies among a trial's files of several teams and may be all that came of one more: a
+    shortcut, a photograph. Where such things outnumber the teams, the folder serves other ends as well."""
+    files = {Path(pile.name.partition(" › ")[0]) for result in canvass.results for pile in result.piles}
+    known = {Path(one.place.partition(" › ")[0]) for one in (*canvass.remarks, *said)}
+    for home, teams in sorted(Counter(file.parent for file in files).items()):
+        others = put_by_people(Path(), [home], _IN_PLACE_OF_A_SHEET) - known if teams > 1 else set()
+        if 0 < len(others) <= teams:
+            from tally.records.loose_texts import is_a_usual_paper
+
+            if names := tuple(path.as_posix() for path in sorted(others) if not is_a_usual_paper(path)):
+                yield say("旁边的 {files} 没有读。是一个组的票的，要来录入表，一起给出。", files=names[:_NAMED])
 
 
 def _is_large(path: Path) -> bool:

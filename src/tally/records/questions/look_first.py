@@ -24,7 +24,7 @@ from tally.records.questions.at_stake import decided_by, is_told, votes_of, with
 from tally.records.questions.like_piles import equal_piles
 from tally.records.questions.other_readings import printed_as_listed, unproven_order
 from tally.records.questions.ranked_figures import ranked_figures
-from tally.records.questions.spare_crosses import crosses_left_out, spare_crosses
+from tally.records.questions.spare_crosses import crosses_left_out, somebody_left_out, spare_crosses
 from tally.records.questions.tidy_stretches import tidy_stretches
 from tally.records.questions.unlike_piles import rather_unlike
 from tally.records.questions.warned_of import warnings_that_decide
@@ -59,7 +59,8 @@ def look_first(canvass: Canvass, said: Sequence[Problem], *, whole: bool = True)
         yield from warnings_that_decide(canvass, result)
         looks = (equal_piles, tidy_stretches, _unlike)
         yield from islice(chain(ranked_figures(result), *(look(canvass, result, said) for look in looks)), 1)
-        yield from (*spare_crosses(result), *crosses_left_out(result))
+        yield from [*spare_crosses(result)] or somebody_left_out(result)
+        yield from crosses_left_out(result)
         yield from _odd_ballots(result, numbered, whole=whole)
 
 

@@ -12,7 +12,7 @@ from collections.abc import Iterator
 
 from tally.counting.canvass import ContestResult
 from tally.domain.message import Message, say
-from tally.records.questions.at_stake import concerned, votes_of
+from tally.records.questions.at_stake import concerned, placed, votes_of
 
 _MANY = 20  # of single ballots; fewer are named by their numbers
 
@@ -32,16 +32,34 @@ def spare_crosses(result: ContestResult) -> Iterator[Message]:
         if spare >= _MANY and 3 * spare >= whole.valid:
             yield say(
                 "看几张没有选满的原票：{office}的不赞成，除去差额和另选的，还多{count}票。"
-                "要是漏录了另选他人，或有一列误填了不赞成，当选的就可能不同。",
+                "要是漏录了另选他人或一名候选人，或有一列误填了不赞成，当选的就可能不同。",
                 office=contest.office,
                 count=spare,
             )
     else:
         yield say(
             "对一下签了字的计票单：{office}的不赞成，除去差额和另选的，还多{count}票。"
-            "要是另选他人漏抄、少抄了，当选的就不同。",
+            "要是另选他人漏抄、少抄了，或漏了一名候选人，当选的就不同。",
             office=contest.office,
             count=spare,
+        )
+
+
+def somebody_left_out(result: ContestResult) -> Iterator[Message]:
+    """Yield a sentence where the votes that nobody got are as many as one more candidate would have, and would elect
+    him. A sheet from which a column was deleted looks so; electors may also just choose fewer."""
+    contest, whole = result.contest, result.count
+    if whole is None or whole.valid < _MANY or not 1 < contest.seats < len(contest.candidates):
+        return
+    votes = votes_of(whole)
+    unused = contest.seats * whole.valid - votes.total()
+    empty = sum(who.abstain + who.unclear for who in whole.candidates)
+    if 2 * empty < unused <= whole.valid and placed(result, votes + Counter({"": unused}), result.need or 1)[0] & {""}:
+        yield say(
+            "对照一张空白选票：{office}的候选人是不是这{people}名。各票少选的加起来有{count}票，够一个人当选；少录了一名候选人，也是这个样子。",
+            office=contest.office,
+            people=len(contest.candidates),
+            count=unused,
         )
 
 

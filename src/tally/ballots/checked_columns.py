@@ -19,7 +19,7 @@ from tally.domain.regex import regex
 from tally.names.titles import is_likely_name
 from tally.sheets.grid import Codes, Flags, Grid
 
-_YES, _NO = regex("(?i:√|是|1|true)"), regex("(?i:否|0|false)")
+_YES, _NO = regex("(?i:√|是|1|true|y|yes)"), regex("(?i:否|0|false|no?)")
 _SOUND = regex("有效票?|正常|合格|[未不]超选?|无")
 _SHORT = regex("少选|[未没]选满")
 _UNSOUND = regex("(无效|作?废)票?|[超多]选票?|不合格")

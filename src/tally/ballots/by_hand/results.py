@@ -267,7 +267,7 @@ def _against(heading: str, texts: Sequence[str], bounds: Bounds, cut_off: CutOff
         of_all = 4 * (sum(least) - sum(said)) < theirs
         if not (heading in VOTES or called_sums(heading)):  # and far more, under any heading, something else
             of_all = of_all and 2 * (sum(said) - sum(least)) < theirs
-        if not of_all:
+        if not of_all or (heading.endswith(("人数", "张数")) and {*texts[1:]} == {UNSAID}):  # 人数 | 120
             return None
         return _against("得票", [*map(str, said)], bounds, cut_off) or _of_the_first(texts, bounds, contest)
     noted = [int(text.removesuffix("票")) for text in texts if _FIGURE.fullmatch(text)]

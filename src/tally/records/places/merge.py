@@ -97,14 +97,27 @@ def merge(election: Election, partials: Sequence[Partial]) -> tuple[Canvass, dic
 
 
 def _not_once(contest: Contest, rulings: Sequence[Ruling], piles: Sequence[PileCount]) -> list[Problem]:
-    """Say which rulings found no ballot, or fit several: also one of a place that had counted before they were made."""
+    """Say which rulings found no ballot, or fit several: also one of a place that had counted before they were made.
+    One whose only ballot is of such a place has not reached it (T629)."""
     applied = {ruling for pile in piles for ruling in pile.used}
 
     def fitting(pile: PileCount) -> frozenset[Ruling]:
         meant = (one for one in applied if is_ruled(pile.name, contest.id, one))
         return pile.used.union(one for one in meant if pile.numbers.has(one.ballot))
 
-    return not_once(contest, rulings, [(pile.name, fitting(pile)) for pile in piles])
+    late = [
+        one
+        for one in rulings
+        if one not in applied
+        and any(is_ruled(pile.name, contest.id, one) and pile.numbers.has(one.ballot) for pile in piles)
+    ]
+    others = [one for one in rulings if one not in late]
+    return [*map(_too_late, late), *not_once(contest, others, [(pile.name, fitting(pile)) for pile in piles])]
+
+
+def _too_late(ruling: Ruling) -> Problem:
+    found = say("有这张票的计票点计票时还没有这条裁定，没有计入")
+    return error("T629", ruling.place, found, say("把 rulings.toml 交给计票点重新计票，再合并"))
 
 
 def _of_counted_contests(

@@ -42,6 +42,17 @@ def test_a_column_outside_what_is_sorted(form: str, last: str, shuffled: bool, t
     assert said.count("T219  票.xlsx › 党委委员 › F2") == (last == "E" and (shuffled or form == "sorted table")), said
 
 
+@pytest.mark.parametrize("buttons", ["A1:A21", "C1:C21", "B1:E21"])
+def test_a_filter_that_cannot_have_moved_ballots_with_their_numbers(buttons: str, tmp_path: Path) -> None:
+    book = load_workbook(
+        a_workbook(tmp_path / "票.xlsx", {"党委委员": [("票号", *NAMES), *ballots(10, 11), *ballots(10)]})
+    )
+    book["党委委员"].auto_filter.ref = buttons
+    book.save(tmp_path / "票.xlsx")
+    run = tally("count", "票.xlsx", "--seats", 3, cwd=tmp_path)
+    assert ("选票20张" in run.out, "T219" in run.err) == (True, False), run
+
+
 @pytest.mark.parametrize("boxes", [0, 1])
 @pytest.mark.parametrize(("deleted", "asked"), [(None, False), (5, False), (0, True)])
 def test_the_column_of_somebody_who_would_be_elected(
@@ -59,7 +70,13 @@ def test_the_column_of_somebody_who_would_be_elected(
 
 @pytest.mark.parametrize(
     ("others", "named"),
-    [(["企业.xlsx.lnk"], True), (["4.jpg"], True), (["大会议程.pdf"], False), (["a.lnk", "b.lnk", "c.lnk"], False)],
+    [
+        (["企业.xlsx.lnk"], True),
+        (["4.jpg"], True),
+        (["大会议程.pdf"], False),
+        (["机关.pdf"], False),
+        (["a.lnk", "b.lnk", "c.lnk"], False),
+    ],
 )
 def test_what_came_of_a_team_in_place_of_its_sheet(others: list[str], named: bool, tmp_path: Path) -> None:
     (tmp_path / "票").mkdir()

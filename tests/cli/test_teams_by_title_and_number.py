@@ -76,11 +76,16 @@ def test_a_sheet_that_lacks_in_a_series(series: str, numbers: str, asked: bool, 
     assert (run.status in (0, 3), "找不到" in run.err) == (True, asked), run.err
 
 
-@pytest.mark.parametrize("again", [(1, 27, 47, 58), (3, 5, 18, 24, 27)])
+@pytest.mark.parametrize("again", [(1, 27, 47, 58), (1, 2, 3, 47), (3, 5, 18, 24, 27)])
 def test_some_ballots_typed_again_under_their_own_numbers(again: tuple[int, ...], tmp_path: Path) -> None:
     files = typed(tmp_path, {"一组": range(1, 61), "小王": again})
     said = tally("count", *files, "--seats", 3, cwd=tmp_path).err
     assert ("T355" in said, "没有票号" in said) == (True, False), said
+
+
+def test_a_gap_that_begins_where_another_team_skipped_a_number(tmp_path: Path) -> None:
+    files = typed(tmp_path, {"一组": [*range(1, 21), *range(41, 61)], "二组": [*range(1, 20), *range(21, 61)]})
+    assert "21–40" in tally("count", *files, "--seats", 3, cwd=tmp_path).err
 
 
 def in_their_folders(folder: Path) -> list[str]:
@@ -110,6 +115,8 @@ def test_rulings_that_stay_behind_are_named_once(tmp_path: Path) -> None:
     [
         ["第一代表团一组计票单", "第二代表团一组计票单", "第三代表团一组计票单"],
         ["一组计票单", "二组计票单", "一组计票单（流动票箱）"],
+        ["机关一组计票单", "机关二组计票单", "企业一组计票单", "企业二组计票单"],
+        ["一组计票单（第一摞）", "一组计票单（第二摞）"],
         ["一组计票单", "二、三组计票单", "四组计票单"],
         [f"计票单 2026.12.5 {team}组" for team in "123"],
         ["说明：计票员3人一组，计票结果当场签字"] * 3,

@@ -156,7 +156,8 @@ def _within_a_team(pile: Entered, all_piles: Sequence[Entered]) -> tuple[str, ..
         return ()
     between = map(range, stops[:-1].tolist(), starts[1:].tolist())
     stretches = [gap for gap in between if MOST_IN_A_ROW < len(gap) <= _EARLY and gap[-1] % 100]
-    firsts = {first for other in all_piles if stretches for first in other.numbers.runs[0].tolist()}
+    going_on = (other for other in all_piles if stretches and not other.numbers.has(str(starts[0])))
+    firsts = {first for other in going_on for first in other.numbers.runs[0].tolist()}
     return tuple(f"{gap[0]}–{gap[-1]}" for gap in stretches if gap[0] not in firsts)
 
 

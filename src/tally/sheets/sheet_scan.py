@@ -154,7 +154,7 @@ def scan_sheet(stream: IO[bytes], looks: Looks | None = None, passed: Passed | N
 def note_sorting(xml: bytes, scan: Scan) -> None:
     """Add what a piece of a sheet, or one of its tables (套用表格格式), remembers of sorting."""
     if _holds(xml, b"S", b"sortState") and (sort := _SORTED.search(xml)):
-        scan.resorted = _area(sort)
+        scan.resorted = scan.resorted or _area(sort)
     if _holds(xml, b"F", b"autoFilter") and len(scan.filtered) < MOST_TABLES and (buttons := _FILTERED.search(xml)):
         scan.filtered.append(_area(buttons))
 

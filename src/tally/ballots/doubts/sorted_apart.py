@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from itertools import chain, islice, product
+from itertools import chain, islice
 
 import numpy as np
 
@@ -43,14 +43,16 @@ def _as_remembered(grid: Grid, piles: Sequence[Pile]) -> Iterator[Problem]:
 
 def _as_it_seems(grid: Grid, piles: Sequence[Pile]) -> Iterator[Problem]:
     """Clearing a filter makes a workbook forget the sorting; the 票号 still show it."""
-    for area, pile in product(grid.filtered, piles if grid.rows <= _A_HALL else ()):
-        if pile.batch.ballots and number_order(pile.batch) is not None:
+    for pile in piles if grid.rows <= _A_HALL else ():
+        numbers = pile.batch.columns.get(NUMBER_HEADING, -1) if pile.batch.origin is None else -1
+        wide = (one for one in grid.filtered if one.first_column < one.last_column)
+        area = next((one for one in wide if one.first_column <= numbers <= one.last_column), None)
+        if area and pile.batch.ballots and number_order(pile.batch) is not None:
             found = say(
                 "票号不是顺着的，筛选的范围 {cells} 又不含这一列：排过序的，可能已经对不上行", cells=_called(area)
             )
-            yield from (
-                warning("T219", where, found, _SORT_BACK) for where in _left_out(grid, area, [_of_ballots(pile)])
-            )
+            for where in _left_out(grid, area, [_of_ballots(pile)]):
+                yield warning("T219", where, found, _SORT_BACK)
 
 
 def _called(area: Area) -> str:
@@ -63,8 +65,8 @@ def _left_out(grid: Grid, area: Area, groups: Iterable[Lines]) -> Iterator[str]:
         rows, columns = np.broadcast_arrays(*lines)
         abreast = (area.first_row <= rows) & (rows <= area.last_row)
         moved = abreast & (area.first_column <= columns) & (columns <= area.last_column)
+        own = np.unique(rows[abreast])
         for column in np.unique(columns[abreast & ~moved & moved.any(axis=1, keepdims=True)]).tolist():
-            own = np.unique(rows[abreast])
             if len(np.unique(grid.codes[column, own])) > 1:
                 yield grid.place(int(own.min()), column)
 

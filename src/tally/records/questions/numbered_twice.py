@@ -15,6 +15,7 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, Severity, warning
 
 _PICKED = 3  # numbers for each ballot
+_A_RUN = 10  # ballots from the first on, which nobody picks
 _REMEDY = say("核对是否重复录入了同一张票；票号不能重复")
 
 
@@ -33,7 +34,7 @@ def _is_from_one(numbers: Numbers) -> bool:
     _, stops = numbers.runs
     if not numbers.has("1"):
         return False
-    return int(stops.max(initial=0)) <= _PICKED * numbers.size + 1 or 2 * int(stops.min()) > numbers.size + 2
+    return int(stops.max(initial=0)) <= _PICKED * numbers.size + 1 or int(stops.min()) > max(_A_RUN, numbers.size // 2)
 
 
 def _in_two_piles(piles: Sequence[Pile]) -> Iterator[Problem]:

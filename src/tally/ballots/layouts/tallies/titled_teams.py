@@ -25,6 +25,7 @@ _TEAMS = regex(
     rf"(?<![共分为成前后第人每场{_AND}])(?<!{_NUMERAL})(?:第|(?:{_NUMERAL}[{_AND}]){{0,8}}){_NUMERAL}{{1,2}}(?:计票)?组(?!织)"
 )
 _SPACE_IN_WORDS = regex(r"(?<!\d)\s+|\s+(?!\d)")
+_OF_THE_SAME = regex(rf"{COUNTED_AGAIN}|副本|[更改订修]正后?|([计唱]票|统计)([单表]|结果)?|[\s()（）]")
 _LONGEST = 60  # characters
 
 
@@ -41,17 +42,18 @@ def team_in_title(text: str) -> str:
     return found[0] if len(found) == 1 else ""
 
 
-def _team_over(grid: Grid, block: Block) -> str:
-    """Return the team in the title nearest above some figures."""
+def _title_over(grid: Grid, block: Block) -> str:
+    """Return the title nearest above some figures that names a team."""
     texts = (text for row in reversed(range(block.top, block.row)) for text in block.own(grid.row_texts(row)))
-    return next(filter(None, map(team_in_title, texts)), "")
+    return next(filter(team_in_title, texts), "")
 
 
 def titled_twice(grid: Grid, read: Sequence[tuple[Block, Contest]]) -> Iterator[Problem]:
-    """Warn of figures whose title names the team of earlier ones (T322): a copy, or a second count."""
+    """Warn of figures under the title of earlier ones, or that of their copy or second count (T322)."""
     first: dict[tuple[str, str], Block] = {}
     for block, contest in read:
-        team = _team_over(grid, block)
-        if team and (other := first.setdefault((contest.id, in_one_spelling(team)), block)).row != block.row:
+        title = _title_over(grid, block)
+        team, whose = team_in_title(title), in_one_spelling(_OF_THE_SAME.sub("", title))
+        if team and (other := first.setdefault((contest.id, whose), block)).row != block.row:
             found = say("{team}的计票单在 {first} 已有一份", team=team, first=grid.place(other.row))
             yield warning("T322", grid.place(block.row), found, say("是副本的，删去；是另一个组的，改正组别"))

@@ -94,7 +94,7 @@ def test_two_columns_exchanged_from_the_middle_on() -> None:
         assert change_point(marks) is None
         marks[[5, 6], 60:] = marks[[6, 5], 60:]
         found += change_point(marks) is not None
-    assert found >= 190
+    assert found >= 198
 
 
 def test_a_ruling_that_did_not_reach_the_place_of_its_ballot(tmp_path: Path) -> None:

@@ -45,8 +45,7 @@ def _as_it_seems(grid: Grid, piles: Sequence[Pile]) -> Iterator[Problem]:
     """Clearing a filter makes a workbook forget the sorting; the 票号 still show it."""
     for pile in piles if grid.rows <= _A_HALL else ():
         numbers = pile.batch.columns.get(NUMBER_HEADING, -1) if pile.batch.origin is None else -1
-        wide = (one for one in grid.filtered if one.first_column < one.last_column)
-        area = next((one for one in wide if one.first_column <= numbers <= one.last_column), None)
+        area = next((one for one in grid.filtered if one.first_column <= numbers <= one.last_column), None)
         if area and pile.batch.ballots and number_order(pile.batch) is not None:
             found = say(
                 "票号不是顺着的，筛选的范围 {cells} 又不含这一列：排过序的，可能已经对不上行", cells=_called(area)

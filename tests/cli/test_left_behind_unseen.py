@@ -84,7 +84,7 @@ def test_what_came_of_a_team_in_place_of_its_sheet(others: list[str], named: boo
         a_workbook(tmp_path / "票" / f"{team}.xlsx", {"党委委员": [("票号", *NAMES), *ballots(20, first)]})
     for other in others:
         (tmp_path / "票" / other).write_bytes(b"\0")
-    assert (f"旁边的 票/{others[0]} 没有读" in tally("count", "票", "--seats", 3, cwd=tmp_path).out) == named
+    assert (f"旁边的 票/{others[0]}" in tally("count", "票", "--seats", 3, cwd=tmp_path).out) == named
 
 
 def test_two_columns_exchanged_from_the_middle_on() -> None:

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from io import BytesIO
+
 import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
@@ -11,6 +13,8 @@ from sheet_ways import WAYS, read_by
 from tally.domain.problem import Problems
 from tally.sheets import xlsx as door
 from tally.sheets.grid import Grid
+from tally.sheets.sheet_scan import LOOKED_AT, scan_sheet
+from tally.sheets.table import address as cell_address
 
 SIGN = st.sampled_from(["", "", "○", "×", "赞成", "张三", "a&b<c", "1", "O0"])
 TABLE = st.integers(1, 5).flatmap(
@@ -134,3 +138,14 @@ def test_an_empty_text_that_a_formula_came_to_is_no_doubt() -> None:
     for grid in read(package(f"<sheetData>{rows}</sheetData>")):
         assert isinstance(grid, Grid)
         assert (texts(grid), grid.flaws) == ([("", "○")], {})
+
+
+@QUIET
+@given(st.lists(st.sampled_from([0, 25, 26, 51, 52, 77, 78, 100, 701, 702, 728, 1500]), min_size=1, max_size=4))
+def test_a_sheet_is_as_wide_as_its_widest_row(widths: list[int]) -> None:
+    """Rows stand so far apart that each is met by the quick pass, which skips columns that it knows."""
+    sheet, filler = RawSheet(), " " * 2 * LOOKED_AT
+    cells = (sheet.cell("○", TEXT[0], f' r="{cell_address(row, last)}"') for row, last in enumerate(widths))
+    rows = "".join(f'<row r="{row}">{cell}</row>{filler}' for row, cell in enumerate(cells, 1))
+    xml = f"<worksheet><sheetData>{rows}</sheetData></worksheet>"
+    assert scan_sheet(BytesIO(xml.encode())).columns == max(widths) + 1

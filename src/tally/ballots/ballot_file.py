@@ -123,10 +123,10 @@ def read_workbook(
     strange: list[str] = []
     sheets = _sheets(workbook, target, shown, election, reading)
     for name, contests in sorted(sheets, key=lambda sheet: is_sum(sheet[0])):  # a sum may stand before its parts
-        typed = {pile.contest for pile in reading.piles if isinstance(pile, Batch)}
+        typed = [pile for pile in reading.piles if isinstance(pile, Batch)] if is_sum(name) else []
         if (
-            sums_up(name, [pile.name.partition(" › ")[2] for pile in reading.piles if isinstance(pile, Batch)])
-            and all(contest.id in typed for contest in election.contests)
+            sums_up(name, [pile.name.partition(" › ")[2] for pile in typed])
+            and {pile.contest for pile in typed}.issuperset(contest.id for contest in election.contests)
             and is_a_table(workbook, name, election)
         ):
             reading.figures.append(workbook.grid(name))  # of the ballots just read: compared, and not counted again

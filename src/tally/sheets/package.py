@@ -286,7 +286,7 @@ class Package(Archive):
             except BROKEN:
                 raise self.damaged(name) from None
 
-    @property
+    @cached_property
     def _shared(self) -> list[str]:
         return [name for name in self.names if name.rpartition("/")[0] == self._folder]
 

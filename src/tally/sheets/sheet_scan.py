@@ -23,7 +23,7 @@ from tally.sheets.looks import Cells
 from tally.sheets.notes import Notes, prompts_of
 from tally.sheets.page_margins import margins_of
 from tally.sheets.styles import Looks
-from tally.sheets.table import Area, Flaw, column_of
+from tally.sheets.table import Area, Flaw, address, column_of
 
 CHUNK = 1 << 22
 LAST_COLUMN = 1 << 14
@@ -292,9 +292,23 @@ def _extent(chunk: bytes, prefix: bytes, scan: Scan) -> None:
 @cache
 def _unlike(columns: int, digits: int) -> re.Pattern[bytes]:
     """Return what finds in one quick pass a cell without an address, to the right of those met, or far below them."""
-    known = b"[A-%c]?" % (64 + min(columns, 26)) if columns else b""
-    pairs = b"|A[A-%c]" % (64 + min(columns - 26, 26)) if columns > 26 else b""
-    return re.compile(rb"""r=["'](?!(?:%b%b)[0-9]{1,%d}["'])(?<=\sr=.)""" % (known, pairs, digits))
+    last = address(0, columns - 1)[:-1] if columns else ""
+    known = b"|".join(map(str.encode, _up_to(last)))
+    return re.compile(rb"""r=["'](?!(?:%b)[0-9]{1,%d}["'])(?<=\sr=.)""" % (known, digits))
+
+
+def _up_to(last: str) -> Iterator[str]:
+    """Yield patterns for no letters (a row) and for those of the columns up to the `last`.
+
+    >>> [*_up_to("K")], [*_up_to("CV")]
+    (['[A-Z]{0,0}', '[A-K]'], ['[A-Z]{0,1}', '[A-B][A-Z]{1}', 'C[A-V]'])
+    """
+    yield f"[A-Z]{{0,{max(len(last) - 1, 0)}}}"
+    for at, letter in enumerate(last[:-1]):
+        if letter != "A":
+            yield f"{last[:at]}[A-{chr(ord(letter) - 1)}][A-Z]{{{len(last) - at - 1}}}"
+    if last:
+        yield f"{last[:-1]}[A-{last[-1]}]"
 
 
 def _cells(chunk: bytes, prefix: bytes, scan: Scan) -> None:

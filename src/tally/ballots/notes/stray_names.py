@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
+from functools import cache
 
 import numpy as np
 
@@ -35,15 +36,16 @@ def stray_names(
     if not here and "另选" in grid.sheet and not any(isinstance(one, Batch) for one in piles):
         here = [one for one in piles if isinstance(one, Tallied)]
     # On a tally sheet a name is accounted for where its figure was read, whatever other teams have for it.
-    written = {key for pile in piles for key in keys_written(pile) if not here}
+    written = cache(lambda: {key for pile in piles for key in keys_written(pile) if not here})
     standing = [{who.key for who in contest.candidates} for contest in contests]
     printed = set[str]().union(*standing)
     foreign = _of_another_ballot(grid, standing) if here or "另选" in grid.sheet or announces(grid) else set()
-    known = written | (set.intersection(*standing) if here else printed - foreign)
+    known = set.intersection(*standing) if here else printed - foreign
 
     def is_somebody(text: str) -> bool:
         key = name_key(text)
-        return key not in known and not kind_of(text) and (key in printed or is_likely_name(key))
+        named = key not in known and not kind_of(text) and (key in printed or is_likely_name(key))
+        return named and written().isdisjoint((text, key))
 
     names = grid.told(lambda text: 1 < len(text) <= LONGEST_TOLD and text not in known and is_somebody(text))
     cells = np.argwhere(names[grid.codes])[:_MOST].tolist() if names.any() else ()

@@ -51,6 +51,8 @@ HONEST: dict[str, Sheet] = {
     "figures that agree": [("实到：10　收回：10　有效：10　无效：0　过半数为6票　差额1名　甲一当选",), HEAD, *ROWS],
     "their numbers above": [("", 1, 2, 3, 4), HEAD, *ROWS],
     "signatures in cells": [HEAD, *ROWS, (), ("监票人（签字）：", "江月明", "石林泉", "计票人：", "柳青青")],
+    "signatures below their label": [HEAD, *ROWS, (), ("计票人签字",), ("江月明",), ("石林泉",)],
+    "signatures below two labels": [HEAD, *ROWS, ("监票人：", "", "计票人："), ("江月明", "", "石林泉")],
     "closing lines": [HEAD, *ROWS, (), ("废票：无",), ("以上计票结果经核对无误。",), ("大会选举工作组",)],
     "votes with their word": [HEAD, *ROWS, ("得票", *(f"{votes}票" for votes in VOTES))],
     "other wordings that agree": [("参加会议的代表10名，得票超过5票当选，差额比例33.3%，10张有效",), HEAD, *ROWS],
@@ -111,6 +113,11 @@ def test_the_figures_are_those_of_the_ballots(name: str, trial: bool, tmp_path: 
 )
 def test_what_else_they_say_is_told(sheet: Sheet, code: str, tmp_path: Path) -> None:
     assert codes(counted(sheet, tmp_path, trial=True)) == [code]
+
+
+@pytest.mark.parametrize("row", [("江月明", *"○○○×"), ("", *"○○○×")])
+def test_marks_below_those_who_sign_are_no_signature(row: Sequence[str], tmp_path: Path) -> None:
+    assert counted([HEAD, *ROWS, ("计票人签字",), row], tmp_path, trial=False).status == 1
 
 
 def test_a_reason_as_the_papers_put_it(tmp_path: Path) -> None:

@@ -30,6 +30,7 @@ from tally.sheets.grid import Grid
 Rows = npt.NDArray[np.int64]
 
 LONGEST_FOOT = 10  # rows
+_MOST_SIGNING = 6  # rows: a label, and those who sign under it
 _ADDED_UP = "([合小总统累共]计|总数|汇总)"
 _FIGURES = regex(  # what a row of results is called where a 票号 would stand
     rf"(.{{0,4}}得票(得?票)?(数|张数|票数|人数)?|得?票数){_ADDED_UP}?"
@@ -99,7 +100,7 @@ def without_foot(grid: Grid, rows: Rows, number: int | None, marks: Collection[i
     for at in reversed(range(len(rows))):
         if dropped[at] or not grid.codes[:, rows[at]].any():
             continue
-        if not _is_remark(grid, int(rows[at]), marks):
+        if not (_is_remark(grid, int(rows[at]), marks) or _is_signed_below(grid, int(rows[at]), number)):
             break
         dropped[at] = True
         dropped[at - 1] |= number is not None and _is_left_free(grid, int(rows[at - 1]))
@@ -280,6 +281,17 @@ def _is_remark(grid: Grid, row: int, marks: Collection[int]) -> bool:
     if any((text := grid.text(row, column).strip()) and not is_note(text) for column in marks):
         return False
     return any(map(is_note, texts)) and all(is_note(text) or not _is_short(text) for text in texts)
+
+
+def _is_signed_below(grid: Grid, row: int, number: int | None) -> bool:
+    """Whether a row holds only names under 计票人签字, which stands where a 票号 would: so no ballot is meant."""
+    for above in range(row, max(row - _MOST_SIGNING, 0), -1) if number is not None else ():
+        texts = {at: text for at, text in enumerate(grid.row_texts(above)) if text.strip()}
+        if number in texts and all(_SIGNS.fullmatch(fold(text)) for text in texts.values()):
+            return all(at in texts for at, text in enumerate(grid.row_texts(row)) if text.strip())
+        if number not in texts or not all(map(_is_signature, texts.values())):
+            break
+    return False
 
 
 def _is_signature(text: str) -> bool:

@@ -274,3 +274,15 @@ def test_a_line_behind_a_hash_is_one_cause(tmp_path: Path) -> None:
 def test_a_ballot_that_only_points_at_another(tmp_path: Path) -> None:
     marks = [*BALLOTS[:30], ("=B5", "=C5"), *BALLOTS[31:]]
     assert "› B32\n    这张票各格都是公式" in said(tmp_path, rows(ballots=marks), kind="xlsx")
+
+
+def test_one_line_settles_both_of_a_typists_signs(tmp_path: Path) -> None:
+    a_folder(tmp_path, names=THREE, seats=2, present=40)
+    typed = [one.replace("○", "√").replace("×", "△") for one in CLOSE]
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": rows(THREE, typed)})
+    line = re.findall("typed = {.*?}", tally("count", "b.xlsx", cwd=tmp_path).err)[0]
+    settings = (tmp_path / "election.toml").read_text("utf-8")
+    for sign, status in (("…", 1), ("×", 0)):
+        (tmp_path / "election.toml").write_text(f"{settings}\n[input]\n{line.replace('…', sign)}\n", "utf-8")
+        run = tally("count", "b.xlsx", cwd=tmp_path)
+        assert (run.status, "T681" in run.err) == (status, False)

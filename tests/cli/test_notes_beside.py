@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import re
 from pathlib import Path
 
@@ -75,6 +76,14 @@ def test_rulings_saved_one_folder_too_deep(tmp_path: Path, beside: str, told: bo
     for name in filter(None, (beside, "ballots/rulings.toml")):
         (tmp_path / name).write_text(ruling(10, "", "void"), "utf-8")
     assert ("T511" in tally("count", "ballots.xlsx", cwd=tmp_path).err) == told
+
+
+def test_later_rulings_one_folder_down_are_added_and_replace_none(tmp_path: Path) -> None:
+    (a_whole_folder(tmp_path) / "二组").mkdir()
+    (tmp_path / "rulings.toml").write_text(ruling(10, "", "void"), "utf-8")
+    os.utime(tmp_path / "rulings.toml", (0, 0))
+    (tmp_path / "二组/rulings.toml").write_text(ruling(9, "", "void"), "utf-8")
+    assert "已有的裁定要留着" in tally("count", "ballots.xlsx", cwd=tmp_path).err
 
 
 @pytest.mark.parametrize(

@@ -271,7 +271,12 @@ def foreign_signs(
     if line and drawn and (often(approving) or (approving & foreign.any(axis=0)).any()):
         found = say("{found}（也有填{drawn}的：先对照选票弄清各是什么意思）", found=found, drawn=drawn)
     ruled = say("是选举人这样画的，由监票人裁定（tally doubtful 列出各票）")
-    lines = line or _for_each_answer(signs[0], legend)
+    times = Counter(fold(grid.text(*cell)) for cell in cells)
+    unheard = [sign for sign in signs if sign not in typed_signs(signs, legend) and times[sign] >= _MANY]
+    lines: object = line or _for_each_answer(signs[0], legend)
+    if unheard and (line or unheard[1:]):  # one line is to settle them all
+        line = typed_line(signs, legend, dict.fromkeys(unheard, "…"))
+        lines = say("{line}，把 … 换成选票上画的符号", line=line)
     asked = say("是录入员用它代替的，在 election.toml 的 [input] 下写 {line}；{ruled}", line=lines, ruled=ruled)
     every = say("不是规定符号的各格：{cells}", cells=tuple(grid.address(*cell) for cell in cells[:LISTED_AT_MOST]))
     return [warning("T681", grid.place(), found, asked), *[info("T809", grid.place(), every)] * (len(cells) > _SHOWN)]

@@ -31,6 +31,7 @@ _OF_BALLOTS = regex("选票|录入|更正|ballots")
 _A_BOX = regex(r"(流动|分会场|补[投录])(?=(票?箱|的|选?票|录入表?|计票单|\d)*[. ])")
 _OUR_ARCHIVES = (SCANNED_PICTURES, "counted.zip", "compared.zip")  # an agreed entry may lie in out/
 _PACKED = frozenset({".zip", ".rar", ".7z", ".gz", ".tgz", ".tar"})
+_ADD_THEM = say("要照它计的，把各条抄进选举目录的 rulings.toml；那里已有的裁定要留着，不要整个文件盖过去")
 
 
 def unread_rulings(folder: Path, known: Collection[str]) -> Iterator[Problem]:
@@ -39,7 +40,7 @@ def unread_rulings(folder: Path, known: Collection[str]) -> Iterator[Problem]:
     homes = {folder, *_homes(folder, known)}
     for path in sorted(folder.glob(f"[!.]*/{FILE}")):
         if path.parent not in homes and (shown := f"{path.parent.name}/{FILE}") not in known and _is_astray(path):
-            yield warning("T511", shown, say("不在 election.toml 旁边，没有读入"), say("要照它计的，移到选举目录"))
+            yield warning("T511", shown, say("不在 election.toml 旁边，没有读入"), _ADD_THEM)
     for shown, path in _others(folder, homes, {*known, FILE}):
         named = holds_rulings(path.stem) or path.name.lower().startswith("ruling")
         if named and path.suffix.lower() in _TYPED and is_a_blank_form(path):

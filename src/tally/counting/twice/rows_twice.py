@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from itertools import chain, groupby, islice
 
 import numpy as np
@@ -15,14 +16,14 @@ from tally.counting.twice.pasted_twice import MOST, Pasted, pasted_twice, pasted
 from tally.counting.twice.rare_rows import rare_rows
 from tally.counting.twice.similar_piles import abreast
 from tally.counting.twice.sorted_and_edited import sorted_and_edited
-from tally.counting.twice.sorted_stretch import sorted_anew
+from tally.counting.twice.sorted_stretch import is_a_sorted_copy, sorted_anew
 from tally.counting.twice.typed_again import TypedAgain, typed_again
 from tally.counting.twice.unnamed_copies import each_twice, in_pairs, is_certain, repeated, turned_over
 from tally.domain.ballot import Marks
 from tally.domain.election import Contest, Election
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
-from tally.domain.problem import Problem, error, warning
+from tally.domain.problem import Problem, Severity, error, warning
 
 COPY = "T322"  # ballots or figures that are there already; a warning where it might be chance
 _A_FEW = 6  # rows
@@ -128,15 +129,13 @@ def _unnamed(election: Election, parts: Parts, among: int) -> Iterator[Problem]:
             at, both = _both(again, ballots)
             found = say("第{second}张起的{count}张票，和 {other} 第{first}张起的一张张相同：这些行粘贴了两遍", **both)
             yield error(COPY, at.pile, found, _unless_other_rows(election, at.part))
-        elif (
-            again := again or turned_over(order, among) or sorted_anew(orders, among) or in_a_likely_place(order, among)
-        ):
-            at, both = _both(again, ballots)
-            found = say(
-                "第{second}张起的{count}张票，和 {other} 第{first}张起的相同（不论次序），很少这样巧：可能是同一摞票",
-                **both,
-            )
-            yield _warned(election, at, found)
+        elif again := again or turned_over(order, among):
+            yield _in_any_order(election, again, ballots)
+        elif again := sorted_anew(orders, among):
+            told = _in_any_order(election, again, ballots)
+            yield replace(told, severity=Severity.ERROR) if is_a_sorted_copy(order, again, among) else told
+        elif again := in_a_likely_place(order, among):
+            yield _in_any_order(election, again, ballots)
         elif each_twice(order, among):
             yield _warned(election, ballots[0], say("每种画法的票都恰好是双数，很少这样巧：可能是一半的票录了两遍"))
         elif again := in_pairs(order, among):
@@ -147,6 +146,14 @@ def _unnamed(election: Election, parts: Parts, among: int) -> Iterator[Problem]:
             )
             if not piles[own[0].part].patterns.heaped:  # there equal ballots are neighbours because their row says so
                 yield _warned(election, own[0], found)
+
+
+def _in_any_order(election: Election, again: Pasted, ballots: Sequence[_Ballot]) -> Problem:
+    at, both = _both(again, ballots)
+    found = say(
+        "第{second}张起的{count}张票，和 {other} 第{first}张起的相同（不论次序），很少这样巧：可能是同一摞票", **both
+    )
+    return _warned(election, at, found)
 
 
 def _a_few_rows(election: Election, parts: Parts) -> Iterator[Problem]:
@@ -229,14 +236,18 @@ def _edited_across(election: Election, parts: Parts) -> Iterator[Problem]:
 
 
 def _sorted_too(election: Election, parts: Parts) -> Iterator[Problem]:
-    """Warn of a bundle that stands twice in another order and but for a few ballots (T322)."""
+    """Warn of a bundle that stands twice in another order: but for a few ballots, or a small one (T322)."""
     for _, piles in _of_each_contest(election, parts):
-        if again := sorted_and_edited([pile.patterns.order for pile in piles.values()], len(election.contests)):
-            at, both = _both(again, _in_turn((name, pile.name, pile.patterns.order) for name, pile in piles.items()))
+        orders = [pile.patterns.order for pile in piles.values()]
+        ballots = _in_turn((name, pile.name, pile.patterns.order) for name, pile in piles.items())
+        if again := sorted_and_edited(orders, len(election.contests)):
+            at, both = _both(again, ballots)
             found = say(
                 "第{second}张起的{count}张票，和 {other} 第{first}张起的几乎相同（不论次序）：可能是同一摞票", **both
             )
             yield _warned(election, at, found)
+        elif again := sorted_anew(orders, len(election.contests), small=True):
+            yield _in_any_order(election, again, ballots)
 
 
 def _unless_other_rows(election: Election, name: str) -> Message:

@@ -10,12 +10,13 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from itertools import accumulate, pairwise
+from itertools import accumulate, chain, pairwise
 from math import comb, prod
 
 import numpy as np
 from numpy.lib.stride_tricks import sliding_window_view
 
+from tally.counting.heaps import lie_together
 from tally.counting.patterns import Order
 from tally.counting.twice.pasted_twice import SAID_ONCE_IN, Pasted
 from tally.counting.twice.similar_piles import Keys, keys
@@ -23,37 +24,61 @@ from tally.counting.twice.similar_piles import Keys, keys
 _ONCE_IN = 4 * SAID_ONCE_IN  # one of the traces of a bundle that stands twice
 _OF_SHARES = 100  # once in so many deals will do for two equal shares of the hall, as for two files (`even_deal`)
 _KINDS = 5  # of patterns: fewer are dealt evenly too often
-_SMALLEST = 20  # ballots of a bundle; of fewer the same figures tell nothing
+_REFUSED, _REFUSED_HERE = 1_000_000, 10_000
+_SMALL, _SMALLEST = 10, 20  # ballots of a bundle: of fewer the same figures tell nothing; and of any other stretch
 _LONGEST = 256  # ballots at one end of a pile that are looked for in every other place
 
 Bounds = Sequence[tuple[int, int]]
 
 
-def sorted_anew(piles: Sequence[Order], among: int = 1) -> Pasted | None:
+def sorted_anew(piles: Sequence[Order], among: int = 1, *, small: bool = False) -> Pasted | None:
     """Return two stretches of just the same ballots: bundles of one size into which piles are cut from their beginning,
-    or a whole pile, its beginning or its end, and any other rows. Places count through all piles."""
+    or a whole pile, its beginning or its end, and any other rows. Places count through all piles.
+
+    With `small`, only bundles of fewer than twenty: these are tried apart, so that they cost the others nothing.
+    """
     order = np.concatenate(piles)
-    whole = Counter(order.tolist())
-    if len(whole) < _KINDS:
+    if len(np.unique(order)) < _KINDS:
         return None
     sums = np.concatenate([np.zeros(1, dtype=np.uint64), keys(order).cumsum()])
     bounds = [*pairwise([0, *accumulate(map(len, piles))])]
-    limit = _ONCE_IN * among
-    for found, tried in (*_bundles(sums, bounds), *_ends(sums, bounds)):
-        heaps = Counter(order[found.first : found.first + found.length].tolist())
-        even, deals = prod(comb(2 * heap, heap) for heap in heaps.values()), comb(2 * found.length, found.length)
+    longest = min(len(order) // 2, max(map(len, piles)))
+    sizes = range(_SMALL, min(_SMALLEST, longest + 1)) if small else range(_SMALLEST, longest + 1)
+    for found, tried in chain(_bundles(sums, bounds, sizes), () if small else _ends(sums, bounds)):
         shares = not (len(order) % found.length or found.first % found.length or found.second % found.length)
-        if (_OF_SHARES if shares else SAID_ONCE_IN) * among * even < deals:
-            drawn = prod(comb(whole[pattern] - heap, heap) for pattern, heap in heaps.items())
-            if limit * tried * even < deals or limit * tried * drawn < comb(len(order) - found.length, found.length):
-                return found
+        here = (_OF_SHARES if shares else SAID_ONCE_IN) * among
+        if _is_rarer(order, found, here, _ONCE_IN * among * tried) and (not small or _one_is_mixed(order, found)):
+            return found
     return None
 
 
-def _bundles(sums: Keys, bounds: Bounds) -> list[tuple[Pasted, int]]:
+def is_a_sorted_copy(order: Order, found: Pasted, among: int = 1) -> bool:
+    """Whether two stretches of the same ballots are so rare, wherever they might stand, that a count is refused.
+
+    Stacks that were dealt out evenly agree honestly; so one of the two has to lie as ballots come out of a box.
+    """
+    places = len(order) ** 3  # where each begins, and how long they are
+    return _is_rarer(order, found, _REFUSED_HERE * among, _REFUSED * among * places) and _one_is_mixed(order, found)
+
+
+def _is_rarer(order: Order, found: Pasted, here: int, anywhere: int) -> bool:
+    """Whether the even deal is rarer than once in `here`, and it or the draw from all rarer than once in `anywhere`."""
+    heaps = Counter(order[found.first : found.first + found.length].tolist())
+    even, deals = prod(comb(2 * heap, heap) for heap in heaps.values()), comb(2 * found.length, found.length)
+    if here * even >= deals:
+        return False
+    whole = Counter(order.tolist())
+    drawn = prod(comb(whole[pattern] - heap, heap) for pattern, heap in heaps.items())
+    return anywhere * even < deals or anywhere * drawn < comb(len(order) - found.length, found.length)
+
+
+def _one_is_mixed(order: Order, found: Pasted) -> bool:
+    return not all(lie_together(order[at : at + found.length], 2) for at in (found.first, found.second))
+
+
+def _bundles(sums: Keys, bounds: Bounds, sizes: range) -> list[tuple[Pasted, int]]:
     """Return bundles of the same ballots, the largest first, each with how many pairs of bundles there are."""
     before = sums.tolist()
-    sizes = range(_SMALLEST, min(bounds[-1][1] // 2, max(end - begin for begin, end in bounds)) + 1)
     bundles = [(size, at) for size in sizes for begin, end in bounds for at in range(begin, end - size + 1, size)]
     known: dict[tuple[int, int], int] = {}
     alike = [

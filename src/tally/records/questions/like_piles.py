@@ -18,6 +18,7 @@ from tally.counting.twice.rows_twice import COPY
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, warning
 from tally.records.questions.at_stake import is_told, typed_singly, votes_of, within_reach
+from tally.records.questions.team_twice import team_twice
 
 _A_MINORITY = 3  # ballots; halls that are of one mind have equal piles
 _SIZES = 4  # that differ among a pile's heaps
@@ -42,7 +43,8 @@ def like_piles(canvass: Canvass) -> Iterator[Problem]:
                 found = say("每个数都与 {first} 的相同；票少，也可能是巧合", first=first.name)
                 yield warning(COPY, pile.name, found, _BOTH_SHEETS)
         sheets = [pile for pile in result.piles if not pile.seen]
-        yield from [*_nearly_equal(result.piles)] or [*_not_typed_over(sheets)] or islice(_counted_again(result), 1)
+        once_more = chain(_counted_again(result), team_twice(result) if len(known) == len(result.piles) else ())
+        yield from [*_nearly_equal(result.piles)] or [*_not_typed_over(sheets)] or islice(once_more, 1)
         yield from _without_its_crosses(result.piles)
         singly = typed_singly(canvass, result)
         yield from islice(chain(_edited(result), _same_heaps(canvass, result, heaps), _same_rows(result, singly)), 1)

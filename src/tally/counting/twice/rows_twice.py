@@ -133,7 +133,8 @@ def _unnamed(election: Election, parts: Parts, among: int) -> Iterator[Problem]:
             yield _in_any_order(election, again, ballots)
         elif again := sorted_anew(orders, among):
             told = _in_any_order(election, again, ballots)
-            yield replace(told, severity=Severity.ERROR) if is_a_sorted_copy(order, again, among) else told
+            within = ballots[again.first].pile == ballots[again.second + again.length - 1].pile  # else piles are named
+            yield replace(told, severity=Severity.ERROR) if within and is_a_sorted_copy(order, again, among) else told
         elif again := in_a_likely_place(order, among):
             yield _in_any_order(election, again, ballots)
         elif each_twice(order, among):

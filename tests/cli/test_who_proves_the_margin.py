@@ -6,8 +6,9 @@ from collections.abc import Sequence
 from pathlib import Path
 
 import pytest
+from openpyxl import load_workbook
 
-from building import a_folder, a_workbook
+from building import a_folder, a_workbook, edit_settings
 from running import Run, tally
 
 PEOPLE = ("王小满", "周谷雨", "马立春")
@@ -79,3 +80,57 @@ def test_the_other_committee_s_list(sheet: str, title: str, asked: bool, tmp_pat
 
 def test_two_lists_under_the_same_headings(tmp_path: Path) -> None:
     assert "表头在这里又出现了一次" in margin(tmp_path, [("姓名",), ("何秋分",), ("陈大雪",)]).err
+
+
+@pytest.mark.parametrize("word", ["得票数", "应到", "实到人数：", "全镇"])
+def test_what_labels_a_sum_is_nobody(word: str, tmp_path: Path) -> None:
+    assert "候选人3名" in margin(tmp_path, [(word,)]).out
+
+
+@pytest.mark.parametrize(("ticks", "asked"), [(("", "√"), True), (("否", "是"), True), (("√", "√"), False)])
+def test_one_list_with_a_column_of_ticks_for_each_committee(
+    ticks: tuple[str, str], asked: bool, tmp_path: Path
+) -> None:
+    assert ("T281" in margin(tmp_path, [("何秋分", *ticks)], "党委委员", "纪委委员").err) == asked
+
+
+def test_two_rows_under_one_number(tmp_path: Path) -> None:
+    rows = [("序号", "姓名"), *enumerate((*PEOPLE[:2], "阿依古丽"), 1), ("", "买买提")]
+    book = load_workbook(path := a_workbook(a_folder(tmp_path) / "candidates.xlsx", {"党委委员": rows}))
+    assert "T278" not in tally("verify-margin", cwd=tmp_path).err
+    book.worksheets[0].merge_cells("A4:A5")
+    book.save(path)
+    assert "T278" in tally("verify-margin", cwd=tmp_path).err
+
+
+def test_a_committee_that_is_said_to_be_elected_like_its_secretary(tmp_path: Path) -> None:
+    assert 'kind = "DW"' in margin(tmp_path, [], contest='kind = "ZW"').err
+
+
+def two_lists(folder: Path, discipline: Sequence[str], last: str = "") -> str:
+    section = (
+        '[[contest]]\nid = "discipline"\noffice = "纪委委员"\nseats = 2\ncandidates = "candidates.xlsx#纪委委员"\n'
+    )
+    a_folder(folder, extra=section + last)
+    lists = {"党委委员": (*PEOPLE, "何秋分", "陈大雪"), "纪委委员": discipline}
+    a_workbook(folder / "candidates.xlsx", {office: [("姓名",), *zip(names)] for office, names in lists.items()})
+    return tally("verify-margin", cwd=folder).err
+
+
+@pytest.mark.parametrize(
+    ("discipline", "asked"),
+    [
+        ("赵立夏 吴芒种 冯处暑 何秋分 陈大雪", True),
+        ("赵立夏 吴芒种 冯处暑 卫霜降 陈大雪", False),
+        ("赵立夏 吴芒种 何秋分 陈大雪", False),
+    ],
+)
+def test_a_list_typed_over_the_other_one(discipline: str, asked: bool, tmp_path: Path) -> None:
+    assert ("何秋分、陈大雪在两张名单的末尾" in two_lists(tmp_path, discipline.split())) == asked
+
+
+def test_withdrawn_from_one_of_two_committees(tmp_path: Path) -> None:
+    withdrawn = 'withdrawn = ["何秋分"]'
+    assert "仍是党委委员的候选人" in two_lists(tmp_path, ("赵立夏", "吴芒种", "冯处暑", "何秋分"), withdrawn)
+    edit_settings(tmp_path, ("seats = 3", f"seats = 3\n{withdrawn}"))
+    assert "T122" not in tally("verify-margin", cwd=tmp_path).err

@@ -16,6 +16,7 @@ from tally.domain.offices import holds_office
 from tally.domain.people import Candidate
 from tally.domain.problem import Problem, Problems, Severity, error, errors_among, place, refuse, warning
 from tally.domain.regex import regex
+from tally.folder.both_lists import A_SHEET_EACH, ticked_for_the_other
 from tally.folder.candidate_notes import doubting_notes, put_out_of_use
 from tally.folder.columns import Column, Row
 from tally.folder.odd_rows import headed_again, odd_rows
@@ -43,7 +44,6 @@ _OTHER_TITLE = {
     Kind.JW: regex("(?!.*[纪:：注]).{0,24}(党工?委|委员会)委员.{0,8}(名单|候选人|人选).{0,8}"),
 }
 _TITLES = 2  # rows
-A_SHEET_EACH = say("每种选票各用一张工作表，以所选职务为名")
 DOUBTS = ("T278", "T279", "T281")
 """The warnings that somebody in a list may be no candidate."""
 INTRODUCTION: Sequence[Column] = (
@@ -87,7 +87,8 @@ def read_candidates(table: Table, leaders: Sequence[str] = (), kind: Kind = Kind
     places = tuple(table.place(row.number, row.columns["name"]) for row in rows)
     candidates, namesakes = _told_apart([_candidate(row) for row in rows], places)
     problems += [*namesakes, *traces([row["name"] for row in rows], places)]
-    problems += [*_of_the_other_body(table, rows, kind)] or _proposed_for_the_other(table, rows, kind)
+    mixed = [*_of_the_other_body(table, rows, kind)] or [*ticked_for_the_other(table, rows, kind)]
+    problems += mixed or _proposed_for_the_other(table, rows, kind)
     asked = {problem.place for problem in problems if problem.severity is not Severity.INFO}
     problems += [one for one in unlike_names([row["name"] for row in rows], places) if one.place not in asked]
     if not candidates and not errors_among(problems):

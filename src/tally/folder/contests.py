@@ -15,8 +15,9 @@ from tally.domain.people import Candidate
 from tally.domain.placeholders import unfilled
 from tally.domain.problem import Problem, Problems, error
 from tally.domain.regex import regex
+from tally.folder.both_lists import A_SHEET_EACH, in_both_lists
 from tally.folder.candidate_notes import called_written_in, somebody_left
-from tally.folder.candidates import A_SHEET_EACH, called_the_other_s, read_candidates
+from tally.folder.candidates import called_the_other_s, read_candidates
 from tally.folder.seats_said import other_seats, other_total, out_of, to_elect
 from tally.folder.settings_file import SettingsFile
 from tally.folder.withdrawn import candidates_meant, withdrawn_nobody
@@ -49,6 +50,8 @@ def read_contests(
     _one_list_for_both(contests, paths, file)
     for contest, path in zip(contests, paths, strict=True):
         withdrawn_nobody(contest, contests, f"{path}.withdrawn", file)
+    if "previous" not in file.values:
+        in_both_lists(contests, paths, file)
     return tuple(contests)
 
 
@@ -91,7 +94,9 @@ def _contest(
     )
     if book is not None and "previous" not in file.values:
         _other_margin(contest, book, f"{path}.fixed_margin", file)
-    if (named := kind_named(contest.office)) and named is not kind and named.electorate == kind.electorate:
+    named = kind_named(contest.office)
+    plain = contest.office.endswith(("党委委员", "纪委委员"))  # no plenary elects these, as it may 常务委员
+    if named and named is not kind and (plain or named.electorate == kind.electorate):
         found = say("{office}的类别写的是 {kind}：规则、公告和随后的全会都照它", office=contest.office, kind=kind.value)
         file.warn("T130", f"{path}.kind", found, say("写成：{meant}", meant=f'kind = "{named.value}"'))
     elif _is_another_s(contest.body or "", contest.office):

@@ -220,12 +220,13 @@ def above_strange_foot(grid: Grid, rows: Rows, number: int | None, marks: Sequen
     problems = []
     for row in foot.tolist():
         words = {column: text for column in (number, *marks) if (text := grid.text(row, column).strip())}
+        figures = all(_FIGURE.fullmatch(words.get(column, "")) for column in marks)
         if sum(map(len, words.values())) + (number in words) > 4 and all(
-            len(text) > 1 and text not in signs for text in words.values()
+            (figures or len(text) > 1) and text not in signs for text in words.values()
         ):
             found = say("选票下面的“{text}”不像选票，也认不出是不是说明", text=quoted(words[min(words)]))
             remedy = say("是说明的，前面写“注：”，或删去这一行；是选票的，照选票写上票号和符号")
-            if all(_FIGURE.fullmatch(words.get(column, "")) for column in marks):
+            if figures:
                 remedy = say("是各人的得票的，在票号一列改写“合计”，计票时会与录入的对照")
             problems.append(error("T343", grid.place(row, min(words)), found, remedy))
         elif any(map(str.strip, grid.row_texts(row))):

@@ -22,7 +22,7 @@ from tally.ballots.headings import (
     read_headings,
 )
 from tally.ballots.heaps.equal_ballots import row_of_each_ballot, several_in_one, with_equal_ballots
-from tally.ballots.other_signs import foreign_beside_names, foreign_signs, unread_marks
+from tally.ballots.other_signs import foreign_beside_names, foreign_signs, often, unread_marks
 from tally.ballots.remarks import Pile
 from tally.ballots.seen_otherwise import seen_otherwise
 from tally.ballots.singled_out import columns_put_out, greyed_reasons
@@ -228,7 +228,10 @@ def _marks(
         asked = asked or foreign_beside_names(grid, rows, [*headings.signs.values()], method)
         asked += seen_otherwise(grid, rows, headings.candidates, used)
         return marks, folded, asked + doubtful_signs(grid, ballots, headings.candidates, used, method, seats)
-    cells = np.argwhere(marks.T == _UNREAD)  # by ballot, then by candidate, as people look for them
+    odd = marks == _UNREAD
+    if often(odd.any(axis=0)) and often((marks == Mark.FOREIGN).any(axis=0)):
+        odd |= marks == Mark.FOREIGN  # √ and 0 are one typist's signs, and one line settles both
+    cells = np.argwhere(odd.T)  # by ballot, then by candidate, as people look for them
     empty = any(not grid.texts[code].strip() for code in used)
     places = [(int(rows[ballot]), headings.candidates[at]) for ballot, at in cells.tolist()]
     unread = [(*cell, grid.text(*cell)) for cell in places]

@@ -21,7 +21,7 @@ from tally.cli.result import leave, show_unused, unsaid
 from tally.cli.season import count_all, is_name
 from tally.cli.usage import MisuseError
 from tally.domain.message import say
-from tally.domain.problem import Problem, Problems, Severity, error, warning
+from tally.domain.problem import Problem, Problems, Severity, error, refuse, warning
 
 if TYPE_CHECKING:
     from tally.counting.engine import Engine
@@ -137,7 +137,7 @@ def command(
         )
         return
     from tally.folder.election import read_election
-    from tally.folder.location import find_election
+    from tally.folder.location import find_election, of_other_elections
 
     places = None if seats is None else seats_of(seats)
     try:
@@ -151,6 +151,7 @@ def command(
         return
     if of_a_trial:
         raise MisuseError(say("只在没有选举目录时写；这里有 {file}，以它为准", file=file), of_a_trial)
+    refuse(() if election else of_other_elections(file, [*paths[1:], *(second or ())]))
     read = with_collected(console, read_election(file), collected)
     folder = Path(out) if out else read.folder / "out"
     if partial and place is not None:

@@ -14,6 +14,7 @@ _OF_A_TEAM = regex(r"^\w\W?$|[\d组团箱]")  # before a number; the ballots tha
 LAST_DIGITS = regex(r"(?s)(.*?)(\d{1,9})号?")
 _NOTED = regex(r"(\d{1,9})\([^\d组团]+\)")  # 41（流动）
 _HUNDRED = 100
+_A_TEAM = 5  # no other team has so many times fewer ballots than the one before it
 
 _Runs = dict[str, list[tuple[int, int]]]  # first numbers and stops, by what stands before them
 
@@ -55,7 +56,13 @@ def gaps(parts: Iterable[Numbers], lacking: int, *, to_the_end: bool = False, mo
         between += [(prefix, range(stop, first)) for stop, (first, _) in ends if stop < first]
     left = lacking - sum(len(gap) for _, gap in between)
     used = [prefix for prefix, held in runs.items() if held]
-    if to_the_end and left > 0 and len(used) == 1 and not _OF_A_TEAM.search(used[0]):
+    few = (
+        len(used) == 1
+        and len(used[0]) == 1
+        and used[0].isascii()
+        and _A_TEAM * left <= sum(part.size for part in parts)
+    )
+    if to_the_end and left > 0 and len(used) == 1 and (few or not _OF_A_TEAM.search(used[0])):
         last = max(stop for _, stop in runs[used[0]])
         between.append((used[0], range(last, last + left)))
     found: list[str] = []

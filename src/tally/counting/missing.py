@@ -35,6 +35,7 @@ from tally.domain.problem import Problem, error, info, place
 from tally.rules.meeting import voted
 
 _FIGURES = str.maketrans("①②③④⑤⑥⑦⑧⑨１２３４５６７８９０", "1234567891234567890")
+_A_GLANCE = 8  # files
 
 
 def with_collected(election: Election, numbers: Mapping[str, int]) -> Election:
@@ -184,6 +185,8 @@ def _clues(
     if numbers and (bare := without_a_number(election, piles)):
         more = say("已录入的有{count}张没有自己的票号，可能就在其中，不要再录一遍；{more}", count=bare, more=more)
     more = say("没有票号{numbers}；{more}", numbers=first_few(numbers), more=more) if numbers else more
+    if len(given) > _A_GLANCE:  # what lacks would stand at the end of a long line
+        return say("{more}已录入{files}；", files=first_few(given), more=more)
     return say("已录入{files}；{more}", files=first_few(given), more=more) if given else more
 
 

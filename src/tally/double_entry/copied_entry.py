@@ -160,20 +160,24 @@ def _meet(file: InputFile, other: InputFile) -> bool:
 def _saved_again(election: Election, first: Entry, second: Entry) -> list[Problem]:
     """Say which workbooks of the second entry seem to be saved from the first (T359): created at the same moment, with
     the same slips and notes in the same places. One that is called a copy needs none, and a single sign tells that only
-    looks like the right one (〇 for ○), which no ballot dictates."""
+    looks like the right one (〇 for ○), which no ballot dictates. A text file has no such moment: there it takes
+    several, notes and mistyped signs among them."""
     known = {slips: path for path, slips in _slips(election, first).items()}
     problems = []
     for path, slips in _slips(election, second).items():
         other = known.get(slips)
         mistyped = any(column != REMARK_HEADING and fold(text) != text for *_, column, text in slips)
-        if (
-            other is not None
-            and (len(slips) >= FEWEST or mistyped or _COPY.search(Path(path).name))
-            and (when := created(election.folder / path))
-            and when == created(election.folder / other)
-        ):
+        if other is None or not (len(slips) >= FEWEST or mistyped or _COPY.search(Path(path).name)):
+            continue
+        when, then = created(election.folder / path), created(election.folder / other)
+        noted = any(column == REMARK_HEADING for *_, column, _ in slips)
+        if when and when == then:
             found = say("创建时间、备注和误录都与第一份录入 {first} 相同，像是由它另存的，按单人录入计", first=other)
             remedy = say("{remedy}；确是两个人录的，把第二份的各行粘贴到新建的工作簿里", remedy=_REMEDY)
+            problems.append(warning("T359", path, found, remedy))
+        elif not (when and then) and len(slips) >= FEWEST and mistyped and noted:
+            found = say("备注和误录都与第一份录入 {first} 相同，像是由它转存的，按单人录入计", first=other)
+            remedy = say("{remedy}；确是两个人录的，各存成一个新建的 .xlsx", remedy=_REMEDY)
             problems.append(warning("T359", path, found, remedy))
     return problems
 

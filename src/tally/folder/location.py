@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from pathlib import Path
 
 from tally.domain.command_line import argument
@@ -42,6 +42,19 @@ def find_election(
     if above.read_bytes() != here.read_bytes():
         raise Problems([_two_elections(above, here, str(named))])
     return above
+
+
+def of_other_elections(election: Path, named: Iterable[str]) -> Iterator[Problem]:
+    """Refuse files that lie nearer to a different election than to the one that was found by the first file (T124)."""
+    for file in named:
+        if (own := _nearest(file)) and own.read_bytes() != election.read_bytes():
+            found = say(
+                "有两个选举：离 {named} 最近的是 {above}，这次计的是 {here}", named=file, above=own, here=election
+            )
+            remedy = say(
+                "是别的选举的票，不要给出；是这次选举的，写明：--election {folder}", folder=argument(election.parent)
+            )
+            yield error("T124", file, found, remedy)
 
 
 def _misnamed(path: Path) -> Problem | None:

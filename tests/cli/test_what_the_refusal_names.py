@@ -1,0 +1,84 @@
+"""A refusal names its cause at the first try: every sign, the 票号 that lack, the other election, a row of sums."""
+
+from __future__ import annotations
+
+import csv
+import re
+from collections.abc import Sequence
+from pathlib import Path
+from random import Random
+
+import pytest
+
+from building import NAMES, a_folder, a_workbook
+from running import Run, tally
+
+pytestmark = pytest.mark.long
+
+HEAD = ("票号", *NAMES)
+
+
+def ballots(numbers: Sequence[object], signs: str = "○○○×", seed: int = 2) -> list[tuple[object, ...]]:
+    chance = Random(seed)
+    return [(number, *chance.sample(signs, 4)) for number in numbers]
+
+
+def counted(folder: Path, rows: Sequence[Sequence[object]]) -> Run:
+    a_workbook(a_folder(folder, present=40) / "b.xlsx", {"党委委员": [HEAD, *rows]})
+    return tally("count", "b.xlsx", cwd=folder)
+
+
+def test_ticks_and_noughts_get_one_line(tmp_path: Path) -> None:
+    line = next(
+        one
+        for one in re.findall("typed = {.*?}", counted(tmp_path, ballots(range(1, 41), "√√√0")).err)
+        if '"0" = "×"' in one
+    )
+    a_folder(tmp_path, present=40, extra=f"[input]\n{line}\n")
+    run = tally("count", "b.xlsx", cwd=tmp_path)
+    assert ("核验码" in run.out, "T681" in run.err, "存疑" in run.out) == (True, False, False)
+
+
+def test_one_slip_among_ticks_is_the_only_error(tmp_path: Path) -> None:
+    assert "共1处错误" in counted(tmp_path, [*ballots(range(1, 40), "√√√×"), (40, *"√√√0")]).err
+
+
+@pytest.mark.parametrize(("typed", "named"), [(36, True), (20, False)])
+def test_the_last_numbers_behind_a_letter_unless_a_team_may_lack(typed: int, named: bool, tmp_path: Path) -> None:
+    run = counted(tmp_path, ballots([f"A{number:03}" for number in range(1, typed + 1)]))
+    assert ("T507" in run.err, "–040" in run.err) == (True, named)
+
+
+def test_a_row_of_sums_without_a_label(tmp_path: Path) -> None:
+    run = counted(tmp_path, [*ballots(range(1, 41)), ("", 31, 8, 29, 30)])
+    assert (re.findall(r"T\d{3}", run.err), "改写“合计”" in run.err) == (["T343"], True)
+
+
+def test_among_many_files_the_one_that_lacks_comes_first(tmp_path: Path) -> None:
+    (a_folder(tmp_path, present=120) / "票").mkdir()
+    for team in {*range(1, 13)} - {8}:
+        rows = ballots(range(10 * team - 9, 10 * team + 1), seed=team)
+        a_workbook(tmp_path / f"票/第{team}组.xlsx", {"党委委员": [HEAD, *rows]})
+    said = tally("count", "票", cwd=tmp_path).err
+    assert said.index("第8组") < said.index("第1组")
+
+
+@pytest.mark.parametrize("given", [("西/b.xlsx",), ("--second", "西/b.xlsx")])
+def test_a_later_file_from_another_elections_folder(given: Sequence[str], tmp_path: Path) -> None:
+    a_workbook(a_folder(tmp_path, present=40) / "a.xlsx", {"党委委员": [HEAD, *ballots(range(1, 21))]})
+    a_workbook(a_folder(tmp_path / "西", present=20) / "b.xlsx", {"党委委员": [HEAD, *ballots(range(21, 41), seed=5)]})
+    run = tally("count", "a.xlsx", *given, cwd=tmp_path)
+    assert (run.status, "T124" in run.err, "西/election.toml" in run.err) == (1, True, True)
+    assert "T124" not in tally("count", "a.xlsx", *given, "--election", ".", cwd=tmp_path).err
+    a_folder(tmp_path / "西", present=40)
+    assert "T124" not in tally("count", "a.xlsx", *given, cwd=tmp_path).err
+
+
+@pytest.mark.parametrize(("slip", "entry"), [("〇", "　单人录入"), ("○", "双人录入核对一致")])
+def test_an_entry_saved_as_text_with_its_notes_and_its_slip(slip: str, entry: str, tmp_path: Path) -> None:
+    notes = [(38, slip, *"○○×", "有折痕"), (39, *"○○○×", "字迹较淡"), (40, *"○×○○", "有污渍")]
+    rows = [(*HEAD, "备注"), *((*row, "") for row in ballots(range(1, 38))), *notes]
+    a_workbook(a_folder(tmp_path, present=40) / "甲.xlsx", {"党委委员": rows})
+    with (tmp_path / "乙.csv").open("w", encoding="utf-8", newline="") as file:
+        csv.writer(file).writerows(rows)
+    assert entry in tally("count", "甲.xlsx", "--second", "乙.csv", cwd=tmp_path).out

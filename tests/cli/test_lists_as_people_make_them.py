@@ -110,6 +110,8 @@ WRITTEN_IN = [(*"○○××", ELECTORS[-1], "○")] * 7 + [(*"○○○×", "", 
         ("注：序号1为预备党员", "", None, False),
         ("注：△为女代表；▲为预备党员", "△", None, False),
         ("注：红字为预备党员", "", None, False),
+        ("注：1为正式党员，2为预备党员", "2", None, True),
+        ("注：1为正式党员，2为预备党员", "1", None, False),
     ],
 )
 def test_a_footnote_on_the_roster(

@@ -134,3 +134,26 @@ def test_withdrawn_from_one_of_two_committees(tmp_path: Path) -> None:
     assert "仍是党委委员的候选人" in two_lists(tmp_path, ("赵立夏", "吴芒种", "冯处暑", "何秋分"), withdrawn)
     edit_settings(tmp_path, ("seats = 3", f"seats = 3\n{withdrawn}"))
     assert "T122" not in tally("verify-margin", cwd=tmp_path).err
+
+
+@pytest.mark.parametrize(("last", "asked"), [("99999919700301123x", True), ("999999197003011248", False)])
+def test_two_spellings_with_one_identity_number(last: str, asked: bool, tmp_path: Path) -> None:
+    said = margin(tmp_path, [("何秋分", "99999919700301123X"), ("何丘分", last)], "身份证号").err
+    assert ("身份证号相同" in said, "999999" in said) == (asked, False)
+
+
+@pytest.mark.parametrize(
+    ("heading", "chosen", "other", "asked"),
+    [
+        ("是否列为正式候选人", "√", "", True),
+        ("类别", "预备人选", "初步人选", True),
+        ("类别", "初步人选", "初步人选", False),
+    ],
+)
+def test_a_long_list_of_which_half_were_chosen(
+    heading: str, chosen: str, other: str, asked: bool, tmp_path: Path
+) -> None:
+    rows = [*((name, chosen) for name in PEOPLE), *((name, other) for name in ("何秋分", "陈大雪", "赵立夏"))]
+    a_workbook(a_folder(tmp_path) / "candidates.xlsx", {"党委委员": [("姓名", heading), *rows]})
+    said = tally("verify-margin", cwd=tmp_path).err
+    assert ("何秋分" in said, "王小满" in said) == (asked, False)

@@ -57,6 +57,8 @@ _PASSES = regex("[√是有1]|通过|同意|正式|合格")
 _STANDING = regex(
     "[候参当]选|结果|状态|正式|批复|[审报]批|批准|同意|确定|列入|上票|序号|类[别型]|性质|资格|被选举权"
 )  # headings
+_CHOSEN = regex("^(是否)?(列为|作为|确定为)?(正式候选人|列入选票|上票)$")  # headings
+_LATER_STAGE = regex("(候选人)?预备人选|正式(候选人|人选)")
 _IN_A_WORD = ("落选", "未入围", "淘汰", "退", "撤", "删", "已撤", "已删")
 _YES = ("是", "√", "已", "1", "Y", "y", "✓", "✔", "☑")
 _STAYS = regex("[不未没无否]|正常|继续|参[选加]|保留|(?i:false|n)")
@@ -164,7 +166,7 @@ def doubting_notes(table: Table, rows: Sequence[Row], candidates: Sequence[Candi
     leaving = {at: text for at, text in heads if _LEAVES.search(text) and not _POINTS.search(text)}  # 是否退出
     read = {*rows[0].columns.values()} if rows else ()
     standing = [(at, text) for at, text in heads if at not in read and _STANDING.search(text)]
-    odd = dict(_odd_ones(table, rows, standing)) if rows else {}
+    odd = dict((*_not_chosen(table, rows), *_odd_ones(table, rows, standing))) if rows else {}
     common = Counter(text.strip() for row in rows for text in {*table.rows[row.number]})
     aside = [*side_notes(table, rows, denies)]
     replaced = [said[0] for text in common if (said := _IN_PLACE_OF.match(text)) and denies(said[0])]
@@ -227,6 +229,19 @@ def _odd_ones(table: Table, rows: Sequence[Row], headings: Iterable[tuple[int, s
                 lacks = not any(map(str.isalnum, text)) and (text or usual != "0")
                 if lacks or puts_in_doubt(text) or (_PASSES.fullmatch(usual) and usual not in text):
                     yield row.number, f"{heading}：{text or '—'}"
+
+
+def _not_chosen(table: Table, rows: Sequence[Row]) -> Iterator[tuple[int, str]]:
+    """Yield those of a long list, however many, who were not carried on: no tick under 列为正式候选人, or 初步人选
+    where others are called more."""
+    headings = enumerate(map(str.strip, table.rows[rows[0].number - 1]))
+    for at, heading in (one for one in headings if _STANDING.search(one[1])):
+        texts = [table.text(row.number, at) for row in rows]
+        ticked = _CHOSEN.search(heading) and any(text in _YES for text in texts)
+        staged = any(map(_LATER_STAGE.fullmatch, texts))
+        for row, text in zip(rows, texts, strict=True):
+            if (ticked and not any(map(str.isalnum, text)) and text not in _YES) or (staged and "初步" in text):
+                yield row.number, f"{heading}：{text or '—'}"
 
 
 def _in_brackets(row: Row, who: Candidate) -> str:

@@ -17,6 +17,7 @@ from tally.sheets.table import Table
 _SIGNS = frozenset("*＊※△▲★☆#●◆◇○□■")
 _BY_LOOKS = regex("[红黄绿蓝橙紫灰粉][色底字的]|标[红黄绿蓝橙紫灰粉]|[底颜]色|底纹")
 _BY_NUMBER = regex(r"序号([\d、，,和及]+)|([\d、，,和及]+)号")
+_BY_CODE = regex(r"(?<![\dA-Z号、和及])([\dA-Z])”?\s*(?:为|是|表示|代表|[=＝:：—-])([^\dA-Z，,、]+)")  # 2为预备党员
 _POINTS = regex("加粗|[粗斜黑]体|下[划画]线|第.{1,3}[位号行]|最后.{1,2}[位名人]|某|带.{1,3}的|括号")
 _MOST = 20  # notes
 
@@ -24,8 +25,9 @@ _MOST = 20  # notes
 def footnotes(
     table: Table, rows: Sequence[Row], others: Sequence[Table]
 ) -> tuple[list[tuple[str, ...]], list[Problem]]:
-    """Return for each row the notes against somebody's rights that point at it by a colour, a sign or its number; they
-    stand round the rows, or on `others` of the workbook's sheets. Warn of one whose rows cannot be found (T279)."""
+    """Return for each row the notes against somebody's rights that point at it by a colour, a sign, a code or its
+    number; they stand round the rows, or on `others` of the workbook's sheets. Warn of one whose rows cannot be found
+    (T279)."""
     notes = dict(islice(chain(_notes(table, {row.number for row in rows}), *map(_notes, others)), _MOST))
     if not notes:
         return [()] * len(rows), []
@@ -62,4 +64,7 @@ def _dress(table: Table, row: Row) -> object:
 
 def _points_at(note: str, texts: Sequence[str]) -> bool:
     numbers = {one for said in _BY_NUMBER.findall(note) for one in re.findall(r"\d+", "".join(said))}
+    codes = {code for code, meaning in _BY_CODE.findall(note) if denies(meaning)}
+    if not codes.isdisjoint(map(str.strip, texts[1:])):
+        return True
     return texts[0].strip() in numbers or not (_SIGNS & {*note}).isdisjoint("".join(texts))

@@ -14,6 +14,7 @@ from tally.folder.people import FULL_ROWS
 from tally.sheets.table import Table
 
 _A_PAGE = 16  # people
+_IDENTITY = regex(r"[1-9]\d{5}(19|20)\d{9}[\dXx]")
 _NO_PERSON_S = {
     "gender": regex(r"\d{5}|男\W女|[Xx×＊*]{2}"),
     "ethnic_group": regex(r"\d{5}|[Xx×＊*某]+族|[Xx×＊*]{2}"),
@@ -34,6 +35,18 @@ def headed_again(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
                     "T278", table.place(number), found, say("是另一张名单的，移到另一张工作表；是接着的一页的，不用改")
                 )
                 return
+
+
+def listed_twice(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
+    """Warn of two names with one number of an identity card (T281); the number itself is never shown."""
+    known: dict[str, Row] = {}
+    for row in rows:
+        for number in filter(_IDENTITY.fullmatch, map(str.strip, table.rows[row.number])):
+            if (first := known.setdefault(number.upper(), row))["name"] != row["name"]:
+                found = say("{name}与{other}的身份证号相同，却算作两名候选人", name=row["name"], other=first["name"])
+                remedy = say("是同一个人的，删去一行；是两个人的，改正号码")
+                yield warning("T281", table.place(row.number, row.columns["name"]), found, remedy)
+                break
 
 
 def odd_rows(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:

@@ -82,3 +82,34 @@ def test_an_entry_saved_as_text_with_its_notes_and_its_slip(slip: str, entry: st
     with (tmp_path / "乙.csv").open("w", encoding="utf-8", newline="") as file:
         csv.writer(file).writerows(rows)
     assert entry in tally("count", "甲.xlsx", "--second", "乙.csv", cwd=tmp_path).out
+
+
+@pytest.mark.parametrize(
+    ("cells", "asked"),
+    [("○○○○ ○○○○ ×××× ○○○○", True), ("○○ ○○ ×× ○○", True), ("○○ ○○ × ○", False), ("○○ ○ × ○", False)],
+)
+def test_a_sign_for_each_of_several_ballots_in_one_row(cells: str, asked: bool, tmp_path: Path) -> None:
+    assert ("“张数”" in counted(tmp_path, [*ballots(range(1, 40)), (40, *cells.split())]).err) == asked
+
+
+@pytest.mark.parametrize("first", [0, 1])
+def test_a_list_of_results_with_two_at_the_top(first: int, tmp_path: Path) -> None:
+    rows = [("序号", "姓名", "得票数", "名次"), *zip(range(1, 5), NAMES, (58, 50, 58, 40), (1, 3, 1, 4), strict=True)]
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": [row[first:] for row in rows]})
+    said = tally("count", "b.xlsx", "--seats", 3, cwd=tmp_path).err
+    assert (re.findall(r"T\d{3}", said), "只有各人票数的" in said) == (["T353"], True)
+
+
+@pytest.mark.parametrize(
+    ("sender", "asked"),
+    [("试一下", True), ("计票员", True), ("工作人员6", True), ("赵立春2", True), ("欧阳雨水", False)],
+)
+def test_an_answer_that_bears_no_name(sender: str, asked: bool, tmp_path: Path) -> None:
+    senders = [*(surname + given for surname in "赵钱孙李" for given in ("立春", "谷雨", "小满", "白露")), sender]
+    rows = [
+        (at, f"2026/11/20 9:{at + 9}:07", senders[at - 1], *marks)
+        for at, (_, *marks) in enumerate(ballots(range(17)), 1)
+    ]
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": [("序号", "提交答卷时间", "您的姓名", *NAMES), *rows]})
+    run = tally("count", "b.xlsx", "--seats", 3, cwd=tmp_path)
+    assert ("都已计入：18行" in run.err, sender in run.out + run.err) == (asked, False)

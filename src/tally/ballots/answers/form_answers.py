@@ -10,7 +10,7 @@ from itertools import pairwise
 import numpy as np
 
 from tally.ballots.answers.moments import HandedIn, is_the_day, moment_in
-from tally.ballots.answers.senders import COUNTING, ONCE, TOOK, accounts
+from tally.ballots.answers.senders import COUNTING, ONCE, TOOK, accounts, of_nobody
 from tally.ballots.form_headings import NUMBERED, noted_columns
 from tally.ballots.headings import BOOKKEEPING, HEADER_WITHIN, folded
 from tally.domain.election import Election
@@ -101,7 +101,7 @@ def _of_a_form(grid: Grid) -> Iterator[Problem]:
     headings = [*map(folded, grid.row_texts(0))]
     noted = noted_columns(headings) | {at for at, heading in enumerate(headings) if heading == _VOTED_AT}
     yield from [*_of_one_account(grid)] or _of_one_address(grid, headings)
-    yield from _tried_out(grid, sorted(noted))
+    yield from [*_tried_out(grid, sorted(noted))] or of_nobody(grid)
     tried = (1, grid.rows // 2, grid.rows - 1)  # paper ballots may stand at either end
     for column in sorted(at for at in noted if any(moment_in(grid.text(row, at)) for row in tried))[:1]:
         moments = {row: one for row, text in enumerate(grid.column_texts(column, 1), 1) if (one := moment_in(text))}

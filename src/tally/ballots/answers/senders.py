@@ -6,6 +6,7 @@ import re
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import field
+from string import digits
 
 from tally.ballots.answers.same_second import Answer, answer_of, beyond_chance
 from tally.ballots.form_headings import ACCOUNT, NUMBERED, noted_columns
@@ -16,13 +17,16 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
 from tally.names.normalise import name_key
+from tally.names.unlike_names import is_like_a_name
 from tally.sheets.grid import Grid
 
 ONCE = say("一个人交了两次的，由监票人决定算哪一次，删去另一行")
+_ONLY_ELECTORS = say("不是选举人的票，不要录入；是选举人的，不用改")
 _NOBODY = r"^\W*$|匿名|[游访]客|未登录|^微信用户$|空\W|^(?!1\d\d\*{4}\d{4}$).*\*|anonym"  # 138****1234 is somebody
 _SENDS = regex("提交|投票|微信|昵称|用户|手机|代表")  # 姓名 alone may head the candidates
 _A_GUEST = regex("[游访]客|未登录")
 _NAMED, _MOST = 6, 20_000  # rows
+_FEW = 8  # one in so many answers
 _TYPISTS = 4  # more who each answered once are electors, however often another did
 COUNTING = frozenset({*NUMBERED, "序号", "编号", "票号"})
 TOOK = regex("用时|所用时间|时长|开始时间|starttime")
@@ -57,6 +61,26 @@ def accounts(grid: Grid) -> Iterator[tuple[int, dict[int, str]]]:
         who = {row: text for row, text in bare if not re.search(_NOBODY, text)}
         if 2 * len(times := Counter(who.values())) > len(who) or [*times.values()].count(1) > _TYPISTS:
             yield column, who
+
+
+def of_nobody(grid: Grid) -> Iterator[Problem]:
+    """Warn of the few answers under 姓名 that bear no name (试一下, 计票员), or another answer's with a figure behind
+    it (T886). Their rows are named, and never what they say."""
+    for column, who in accounts(grid) if grid.rows <= _MOST else ():
+        names = {row: name_key(text) for row, text in who.items()} if "姓名" in grid.text(0, column) else {}
+        known = {*names.values()}
+        odd = [
+            grid.address(row)
+            for row, name in names.items()
+            if not is_like_a_name(name) or (name != (bare := name.rstrip(digits)) and bare in known)
+        ]
+        if 0 < _FEW * len(odd) <= len(names):
+            found = say(
+                "有{count}行的提交者不像姓名，或是别人的姓名加了数字，都已计入：{rows}",
+                count=len(odd),
+                rows=(*odd[:_NAMED],),
+            )
+            yield warning("T886", grid.place(0, column), found, _ONLY_ELECTORS)
 
 
 def senders_of(grid: Grid, contests: Iterable[str]) -> list[Senders]:
@@ -132,4 +156,4 @@ def without_a_vote(columns: Iterable[Senders], roster: Mapping[str, Sequence[Sta
                     count=len(rows),
                     rows=(*rows[:_NAMED],),
                 )
-                yield warning("T886", column.place, found, say("不是选举人的票，不要录入；是选举人的，不用改"))
+                yield warning("T886", column.place, found, _ONLY_ELECTORS)

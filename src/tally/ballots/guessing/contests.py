@@ -28,7 +28,7 @@ from tally.ballots.guessing.people import (
     people_across,
     sole_contest,
 )
-from tally.ballots.guessing.tables import from_their_numbers, under_titles, votes_to_the_right
+from tally.ballots.guessing.tables import from_their_numbers, has_votes_down, under_titles, votes_to_the_right
 from tally.ballots.headings import (
     NEVER_READ,
     folded,
@@ -154,7 +154,7 @@ def _of_table(grid: Grid) -> tuple[Contest, ...]:
     if listed := _under_answers(grid):
         return contest_of(grid.sheet or grid.file, listed, exported=True)
     refuse(_with_their_posts(grid))
-    if _has_votes_across(grid):
+    if _has_votes_across(grid) or has_votes_down(grid):
         return ()
     across = people_across(grid)
     if sum(not any(map(str.isdecimal, text)) for text in across) > MOST_PEOPLE:

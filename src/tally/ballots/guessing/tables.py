@@ -6,10 +6,13 @@ from itertools import pairwise
 
 import numpy as np
 
+from tally.ballots.headings import COUNTING, folded
 from tally.ballots.layouts.arranging import cut
 from tally.ballots.layouts.layout import WITHIN, kind_of
 from tally.ballots.layouts.office_titles import office_in
+from tally.ballots.layouts.tallies.tally_blocks import figure_of
 from tally.domain.frozen import frozen
+from tally.sheets.annotations import is_result
 from tally.sheets.grid import Grid
 
 _MOST = 8  # tables
@@ -53,6 +56,15 @@ def from_their_numbers(grid: Grid) -> list[Grid]:
         if 1 < len(starts) <= _MOST:
             return [cut(grid, row, grid.rows, range(*ends)) for ends in pairwise([*starts, grid.columns])]
     return []
+
+
+def has_votes_down(grid: Grid) -> bool:
+    """Whether a sheet is a list of results alone, 姓名 | 得票 | 名次: two people who rank 1 would pass for signs."""
+    for row in grid.rows_with(lambda text: kind_of(text) == "person", WITHIN, digits=False)[:1]:
+        own = (text for text in grid.row_texts(row) if text.strip() and folded(text) not in COUNTING)
+        kinds = [figure_of(text) for text in own if not is_result(text)]
+        return kinds in (["person", "approve"], ["person", "approve", "remark"])
+    return False
 
 
 def votes_to_the_right(grid: Grid) -> range:

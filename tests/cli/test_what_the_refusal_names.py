@@ -39,6 +39,17 @@ def test_ticks_and_noughts_get_one_line(tmp_path: Path) -> None:
     assert ("核验码" in run.out, "T681" in run.err, "存疑" in run.out) == (True, False, False)
 
 
+def test_noughts_beside_crosses_may_still_be_rings(tmp_path: Path) -> None:
+    rows = [*ballots(range(1, 33)), *ballots(range(33, 37), "000×"), *ballots(range(37, 41), "√√√×")]
+    assert 'typed = { "0" = "○" }' in counted(tmp_path, rows).err
+
+
+def test_repeated_signs_that_have_their_number(tmp_path: Path) -> None:
+    rows = [(*HEAD, "张数"), *((*row, 1) for row in ballots(range(1, 37))), (37, *("○○○○",) * 3, "××××", 4)]
+    a_workbook(a_folder(tmp_path, present=40) / "b.xlsx", {"党委委员": rows})
+    assert "只计作一张" not in tally("count", "b.xlsx", cwd=tmp_path).err
+
+
 def test_one_slip_among_ticks_is_the_only_error(tmp_path: Path) -> None:
     assert "共1处错误" in counted(tmp_path, [*ballots(range(1, 40), "√√√×"), (40, *"√√√0")]).err
 
@@ -70,7 +81,7 @@ def test_a_later_file_from_another_elections_folder(given: Sequence[str], tmp_pa
     run = tally("count", "a.xlsx", *given, cwd=tmp_path)
     assert (run.status, "T124" in run.err, "西/election.toml" in run.err) == (1, True, True)
     assert "T124" not in tally("count", "a.xlsx", *given, "--election", ".", cwd=tmp_path).err
-    a_folder(tmp_path / "西", present=40)
+    (tmp_path / "西/election.toml").write_bytes((tmp_path / "election.toml").read_bytes().replace(b"\n", b"\r\n"))
     assert "T124" not in tally("count", "a.xlsx", *given, cwd=tmp_path).err
 
 

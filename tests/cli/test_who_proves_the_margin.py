@@ -91,7 +91,10 @@ def test_what_labels_a_sum_is_nobody(word: str, tmp_path: Path) -> None:
 def test_one_list_with_a_column_of_ticks_for_each_committee(
     ticks: tuple[str, str], asked: bool, tmp_path: Path
 ) -> None:
-    assert ("T281" in margin(tmp_path, [("何秋分", *ticks)], "党委委员", "纪委委员").err) == asked
+    rows = [("姓名", "党委委员", "纪委委员"), *((name, "√", "") for name in PEOPLE), ("何秋分", *ticks)]
+    for above, said in (([], asked), ([("", "现任")], False)):
+        a_workbook(a_folder(tmp_path) / "candidates.xlsx", {"党委委员": [*above, *rows]})
+        assert ("T281" in tally("verify-margin", cwd=tmp_path).err) == said
 
 
 def test_two_rows_under_one_number(tmp_path: Path) -> None:
@@ -148,6 +151,7 @@ def test_two_spellings_with_one_identity_number(last: str, asked: bool, tmp_path
         ("是否列为正式候选人", "√", "", True),
         ("类别", "预备人选", "初步人选", True),
         ("类别", "初步人选", "初步人选", False),
+        ("是否列为正式候选人", "是", "〃", False),
     ],
 )
 def test_a_long_list_of_which_half_were_chosen(

@@ -22,6 +22,7 @@ from tally.ballots.headings import (
     read_headings,
 )
 from tally.ballots.heaps.equal_ballots import row_of_each_ballot, several_in_one, with_equal_ballots
+from tally.ballots.heaps.repeated_signs import repeated_signs
 from tally.ballots.other_signs import foreign_beside_names, foreign_signs, often, unread_marks
 from tally.ballots.remarks import Pile
 from tally.ballots.seen_otherwise import seen_otherwise
@@ -227,14 +228,15 @@ def _marks(
         asked = foreign_signs(grid, rows, headings.candidates, marks, method.legend, ballots)
         asked = asked or foreign_beside_names(grid, rows, [*headings.signs.values()], method)
         asked += seen_otherwise(grid, rows, headings.candidates, used)
+        asked += repeated_signs(grid, ballots, headings.candidates, used)
         return marks, folded, asked + doubtful_signs(grid, ballots, headings.candidates, used, method, seats)
+    opposed, approved = (mark in meaning[used] for mark in (Mark.OPPOSE, Mark.APPROVE))
     odd = marks == _UNREAD
-    if often(odd.any(axis=0)) and often((marks == Mark.FOREIGN).any(axis=0)):
+    if not (opposed or approved) and often(odd.any(axis=0)) and often((marks == Mark.FOREIGN).any(axis=0)):
         odd |= marks == Mark.FOREIGN  # √ and 0 are one typist's signs, and one line settles both
     cells = np.argwhere(odd.T)  # by ballot, then by candidate, as people look for them
     empty = any(not grid.texts[code].strip() for code in used)
     places = [(int(rows[ballot]), headings.candidates[at]) for ballot, at in cells.tolist()]
     unread = [(*cell, grid.text(*cell)) for cell in places]
-    opposed, approved = (mark in meaning[used] for mark in (Mark.OPPOSE, Mark.APPROVE))
     said = unread_marks(grid, unread, method.legend, with_empty=empty, with_opposing=opposed, with_approving=approved)
     return marks, folded, said

@@ -2,28 +2,24 @@
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Sequence
 from unicodedata import normalize
 
 import numpy as np
 
 from tally.ballots.suspicion import Rows, each
-from tally.domain.legend import FAMILIES, LONGEST_MARK, fold
+from tally.domain.legend import FAMILIES, fold
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.sheets.grid import Grid
 
 _ASTRAY = 6  # spaces: about the width of a column of marks
-_ONE_BALLOT = say("这一行每格的符号都重复了同样多遍，只计作一张票")
-_SAY_HOW_MANY = say("是同样的几张票的，每格只留一个符号，加一列“张数”写上几张；是一张的，不用改")
 _USUAL = frozenset({*"".join(FAMILIES.values()), *"☑☒✅❌—\ufe0e\ufe0f"})
 
 
 def seen_otherwise(grid: Grid, rows: Rows, columns: Sequence[int], used: Sequence[int]) -> list[Problem]:
     """Warn of marks among so much white space that they may show under another name, in part or nowhere, and of rare
-    characters that may pass for another sign (T805); of two signs where the row's last cell is empty (T883); of a
-    row that has each sign several times, as if for so many ballots (T885).
+    characters that may pass for another sign (T805); of two signs where the row's last cell is empty (T883).
 
     `used` are the texts in the cells of these `rows` and `columns`.
     """
@@ -46,26 +42,7 @@ def seen_otherwise(grid: Grid, rows: Rows, columns: Sequence[int], used: Sequenc
     slipped = [(row, column) for row, column in doubled if _ends_early(grid, row, columns, last)]
     two = say("这一格有两个符号，这张票的最后一格却空着：可能少按了一次 Tab，后面的符号都错了一列")
     again = say("对照这几张选票；录错的改正，没有错的不用改")
-    problems += each(slipped, lambda cell: warning("T883", grid.place(*cell), two, again))
-    repeated = Counter(row for row, _ in cells([code for code in used if _times(grid.texts[code]) > 1]))
-    return problems + each(
-        [row for row in repeated if repeated[row] > 1 and _all_as_often(grid, row, columns)],
-        lambda row: warning("T885", grid.place(row), _ONE_BALLOT, _SAY_HOW_MANY),
-    )
-
-
-def _times(text: str) -> int:
-    """Return how often a cell has one and the same sign; nought where it has anything else.
-
-    >>> [*map(_times, ("○ 〇○○○", "×", "○×", "11"))]
-    [5, 1, 0, 0]
-    """
-    signs = [*map(fold, "".join(text.split()))] if len(text) <= LONGEST_MARK else []
-    return len(signs) if len({*signs}) == 1 and signs[0] in FAMILIES else 0
-
-
-def _all_as_often(grid: Grid, row: int, columns: Sequence[int]) -> bool:
-    return len({_times(text) for column in columns if (text := grid.text(row, column).strip())}) == 1
+    return problems + each(slipped, lambda cell: warning("T883", grid.place(*cell), two, again))
 
 
 def _is_padded(text: str) -> bool:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from itertools import permutations
+from itertools import chain, permutations
 
 from tally.domain.election import Contest
 from tally.domain.kinds import Kind
@@ -21,6 +21,7 @@ _HEADING = {
     for kind, body in ((Kind.DW, "党"), (Kind.JW, "纪"))
 }
 _NOT_TICKED = frozenset({"", "否", "×", "0", "-", "—", "/", "无", "false", "□", "☐"})
+_AT_PRESENT = regex("[现原曾]任|上届")
 _LEFT_OVER = 2  # people; one may well stand for both
 
 
@@ -28,9 +29,16 @@ def ticked_for_the_other(table: Table, rows: Sequence[Row], kind: Kind) -> Itera
     """Warn of the first person who is ticked under the other committee, and not under this one (T281)."""
     headings = ["".join(text.split()) for text in table.rows[rows[0].number - 1]] if rows and kind in _HEADING else []
     columns = {body: at for at, text in enumerate(headings) for body in _HEADING if _HEADING[body].fullmatch(text)}
-    for row in rows if len(columns) == len(_HEADING) else ():
-        ticked = {body for body, at in columns.items() if table.text(row.number, at) not in _NOT_TICKED}
-        if ticked and kind not in ticked:
+    ticks = [{body for body, at in columns.items() if table.text(row.number, at) not in _NOT_TICKED} for row in rows]
+    # Where somebody has no tick, or 现任 stands over them, they tell what people are now.
+    if (
+        len(columns) < len(_HEADING)
+        or not all(ticks)
+        or _AT_PRESENT.search("".join(chain(*table.rows[: rows[0].number])))
+    ):
+        return
+    for row, ticked in zip(rows, ticks, strict=True):
+        if kind not in ticked:
             found = say(
                 "{name}在“{heading}”一列没有标上，这张表上的人却都算作它的候选人",
                 name=row["name"],

@@ -236,7 +236,8 @@ def _not_chosen(table: Table, rows: Sequence[Row]) -> Iterator[tuple[int, str]]:
     where others are called more."""
     headings = enumerate(map(str.strip, table.rows[rows[0].number - 1]))
     for at, heading in (one for one in headings if _STANDING.search(one[1])):
-        texts = [table.text(row.number, at) for row in rows]
+        shown = table.merged_down(at, rows[0].number)
+        texts = by_group([shown.get(row.number) or table.text(row.number, at) for row in rows])
         ticked = _CHOSEN.search(heading) and any(text in _YES for text in texts)
         staged = any(map(_LATER_STAGE.fullmatch, texts))
         for row, text in zip(rows, texts, strict=True):

@@ -17,7 +17,8 @@ from tally.sheets.table import Table
 _SIGNS = frozenset("*＊※△▲★☆#●◆◇○□■")
 _BY_LOOKS = regex("[红黄绿蓝橙紫灰粉][色底字的]|标[红黄绿蓝橙紫灰粉]|[底颜]色|底纹")
 _BY_NUMBER = regex(r"序号([\d、，,和及]+)|([\d、，,和及]+)号")
-_BY_CODE = regex(r"(?<![\dA-Z号、和及])([\dA-Z])”?\s*(?:为|是|表示|代表|[=＝:：—-])([^\dA-Z，,、]+)")  # 2为预备党员
+_BY_CODE = regex(r"(?<![\dA-Z号、和及注])([\dA-Z])”?\s*(?:为|是|表示|代表|[=＝:：—-])([^\dA-Z，,、]+)")  # 2为预备党员
+_OF_CODES = regex("类[别型]|[状情]况|状态|性质|身份|面貌|党员|备注|标[记志]")  # headings
 _POINTS = regex("加粗|[粗斜黑]体|下[划画]线|第.{1,3}[位号行]|最后.{1,2}[位名人]|某|带.{1,3}的|括号")
 _MOST = 20  # notes
 
@@ -33,11 +34,14 @@ def footnotes(
         return [()] * len(rows), []
     dresses = [_dress(table, row) for row in rows]
     usual = next((dress for dress, _ in Counter(dresses).most_common(1)), None)
+    coded = _columns_of_codes(table, rows)
     own = [
         tuple(
             note
             for note in notes
-            if (dress != usual and _BY_LOOKS.search(note)) or _points_at(note, table.rows[row.number])
+            if (dress != usual and _BY_LOOKS.search(note))
+            or _points_at(note, table.rows[row.number])
+            or any(table.text(row.number, at) in _denying_codes(note) for at in coded)
         )
         for row, dress in zip(rows, dresses, strict=True)
     ]
@@ -58,13 +62,21 @@ def _notes(table: Table, listed: Collection[int] = ()) -> Iterator[tuple[str, st
             yield from ((clause, table.place(at)) for clause in clauses if denies(clause))
 
 
+def _columns_of_codes(table: Table, rows: Sequence[Row]) -> list[int]:
+    """Return the columns that may tell by a single character what people are, and that no rule reads."""
+    headings = table.rows[rows[0].number - 1] if rows else ()
+    own = (at for at, text in enumerate(headings) if _OF_CODES.search(text) and at not in rows[0].columns.values())
+    return [at for at in own if all(len(table.text(row.number, at)) <= 1 for row in rows)]
+
+
+def _denying_codes(note: str) -> set[str]:
+    return {code for code, meaning in _BY_CODE.findall(note) if denies(meaning)}
+
+
 def _dress(table: Table, row: Row) -> object:
     return tuple(table.colours.get((row.number, at)) for at in range(max(row.columns.values()) + 1))
 
 
 def _points_at(note: str, texts: Sequence[str]) -> bool:
     numbers = {one for said in _BY_NUMBER.findall(note) for one in re.findall(r"\d+", "".join(said))}
-    codes = {code for code, meaning in _BY_CODE.findall(note) if denies(meaning)}
-    if not codes.isdisjoint(map(str.strip, texts[1:])):
-        return True
     return texts[0].strip() in numbers or not (_SIGNS & {*note}).isdisjoint("".join(texts))

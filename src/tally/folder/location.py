@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from codecs import BOM_UTF8
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 
@@ -39,7 +40,7 @@ def find_election(
         return above
     if above is None or here_first or above.samefile(here):
         return here
-    if above.read_bytes() != here.read_bytes():
+    if _lines(above) != _lines(here):
         raise Problems([_two_elections(above, here, str(named))])
     return above
 
@@ -47,7 +48,7 @@ def find_election(
 def of_other_elections(election: Path, named: Iterable[str]) -> Iterator[Problem]:
     """Refuse files that lie nearer to a different election than to the one that was found by the first file (T124)."""
     for file in named:
-        if (own := _nearest(file)) and own.read_bytes() != election.read_bytes():
+        if (own := _nearest(file)) and _lines(own) != _lines(election):
             found = say(
                 "有两个选举：离 {named} 最近的是 {above}，这次计的是 {here}", named=file, above=own, here=election
             )
@@ -55,6 +56,11 @@ def of_other_elections(election: Path, named: Iterable[str]) -> Iterator[Problem
                 "是别的选举的票，不要给出；是这次选举的，写明：--election {folder}", folder=argument(election.parent)
             )
             yield error("T124", file, found, remedy)
+
+
+def _lines(path: Path) -> list[bytes]:
+    """Return a file without what another computer's editor changes by only saving it."""
+    return path.read_bytes().removeprefix(BOM_UTF8).splitlines()
 
 
 def _misnamed(path: Path) -> Problem | None:

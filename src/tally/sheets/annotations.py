@@ -71,7 +71,7 @@ _MADE_BY = regex(  # only the space, or the length, tells it from a name
     rf"\S{{2,12}}\s+(制|制表|填表|录入|整理|记录|核对|复核|审核)|({WORK}|整理|记录)\s+\S{{2,12}}|\S{{2,4}}\s*代[填录签]"
 )
 _AT_THE_FOOT = regex(
-    r"\W*(平均[值数分]?|均值|最[大小]值|[本此][页表](完毕?|结束)|得票数?|[票张]数|[应实]到(人数|代表)?|全([镇乡场]|街道))\W*"
+    r"\W*(平均[值数分]?|均值|最[大小]值|[本此][页表](完毕?|结束)|得票数?|票数|[应实]到(人数|代表)?|全([镇乡场]|街道))\W*"
 )
 # Of totals and signatures only. A note (註、說明) stays refused: nothing would understand what it says.
 _SIMPLIFIED = str.maketrans(

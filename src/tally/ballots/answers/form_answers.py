@@ -33,7 +33,11 @@ _REMEDY = say("是试填的、重复的，由监票人决定，删去那几行")
 
 def doubtful_answers(grid: Grid, election: Election) -> list[Problem]:
     """Warn of rows of a form's export, or of any sheet with times, that may not be meant to count (T886)."""
-    return [*_of_a_form(grid)] or [*_before_the_vote(grid, election), *_entered_at_once(grid), *_of_one_id(grid)][:1]
+    return [*_of_a_form(grid, election.roster or ())] or [
+        *_before_the_vote(grid, election),
+        *_entered_at_once(grid),
+        *_of_one_id(grid),
+    ][:1]
 
 
 def _of_one_id(grid: Grid) -> Iterator[Problem]:
@@ -97,11 +101,11 @@ def _is_of_time(text: str) -> bool:
     return heading.endswith(("时间", "日期")) and (heading in BOOKKEEPING or bool(noted_columns([heading])))
 
 
-def _of_a_form(grid: Grid) -> Iterator[Problem]:
+def _of_a_form(grid: Grid, roster: Container[str]) -> Iterator[Problem]:
     headings = [*map(folded, grid.row_texts(0))]
     noted = noted_columns(headings) | {at for at, heading in enumerate(headings) if heading == _VOTED_AT}
     yield from [*_of_one_account(grid)] or _of_one_address(grid, headings)
-    yield from [*_tried_out(grid, sorted(noted))] or of_nobody(grid)
+    yield from [*_tried_out(grid, sorted(noted))] or of_nobody(grid, roster)
     tried = (1, grid.rows // 2, grid.rows - 1)  # paper ballots may stand at either end
     for column in sorted(at for at in noted if any(moment_in(grid.text(row, at)) for row in tried))[:1]:
         moments = {row: one for row, text in enumerate(grid.column_texts(column, 1), 1) if (one := moment_in(text))}

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from dataclasses import field
 from string import digits
 
@@ -63,7 +63,7 @@ def accounts(grid: Grid) -> Iterator[tuple[int, dict[int, str]]]:
             yield column, who
 
 
-def of_nobody(grid: Grid) -> Iterator[Problem]:
+def of_nobody(grid: Grid, roster: Container[str]) -> Iterator[Problem]:
     """Warn of the few answers under 姓名 that bear no name (试一下, 计票员), or another answer's with a figure behind
     it (T886). Their rows are named, and never what they say."""
     for column, who in accounts(grid) if grid.rows <= _MOST else ():
@@ -72,7 +72,7 @@ def of_nobody(grid: Grid) -> Iterator[Problem]:
         odd = [
             grid.address(row)
             for row, name in names.items()
-            if not is_like_a_name(name) or (name != (bare := name.rstrip(digits)) and bare in known)
+            if not (name in roster or is_like_a_name(name)) or (name != (bare := name.rstrip(digits)) and bare in known)
         ]
         if 0 < _FEW * len(odd) <= len(names):
             found = say(

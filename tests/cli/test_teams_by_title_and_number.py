@@ -57,6 +57,12 @@ def test_a_gap_within_a_team_that_ends_on_a_round_number(first: int, last: int, 
     assert f"没有票号{first}–{last}" in tally("count", *files, "--seats", 3, cwd=tmp_path).err
 
 
+@pytest.mark.parametrize(("first", "asked"), [(11, True), (21, True), (31, True), (41, False), (101, False)])
+def test_a_team_that_alone_does_not_begin_with_one(first: int, asked: bool, tmp_path: Path) -> None:
+    files = typed(tmp_path, {"一组": range(1, 41), "二组": range(first, first + 10), "三组": range(1, 41)})
+    assert (f"没有票号1–{first - 1}" in tally("count", *files, "--seats", 3, cwd=tmp_path).err) == asked
+
+
 @pytest.mark.parametrize(("entitled", "asked"), [(120, True), (116, False)])
 def test_a_gap_between_teams_whose_numbers_end_with_those_entitled(entitled: int, asked: bool, tmp_path: Path) -> None:
     files = typed(tmp_path, {"一组": range(1, 55), "二组": range(61, 121)})

@@ -143,7 +143,8 @@ def seemingly_missing(
             break
     else:
         own = ((pile, some) for some in piles for pile in some if pile.name.partition(" › ")[0] in teams)
-        for pile, inside in islice(((pile, inside) for pile, some in own if (inside := _within_a_team(pile, some))), 1):
+        found = ((pile, _within_a_team(pile, some) or _before_a_team(pile, some)) for pile, some in own)
+        for pile, inside in islice(((pile, inside) for pile, inside in found if inside), 1):
             clue, where = say("没有票号{numbers}；{more}", numbers=inside, more=clue), pile.name.partition(" › ")[0]
     remedy = say("对照选票查找漏录的票，核对实到人数和收回张数")
     return [] if clue is NOTHING else [warning("T872", where, say("{clue}选票可能不全", clue=clue), remedy, "I1")]
@@ -159,6 +160,17 @@ def _within_a_team(pile: Entered, all_piles: Sequence[Entered]) -> tuple[str, ..
     going_on = (other for other in all_piles if stretches and not other.numbers.has(str(starts[0])))
     firsts = {first for other in going_on for first in other.numbers.runs[0].tolist()}
     return tuple(f"{gap[0]}–{gap[-1]}" for gap in stretches if gap[0] not in firsts)
+
+
+def _before_a_team(pile: Entered, all_piles: Sequence[Entered]) -> tuple[str, ...]:
+    """Return the first 票号 of a team that lacks them: all other teams begin with 1, and none ends where it begins."""
+    starts, _ = pile.numbers.runs
+    others = [other.numbers for other in all_piles if other is not pile]
+    if len(starts) != 1 or pile.numbers.size != pile.ballots or not 1 < len(others) < _EARLY or starts[0] <= 1:
+        return ()
+    first, ends = int(starts[0]), [int(other.runs[1].max(initial=0)) for other in others]
+    lacks = all(other.has("1") for other in others) and first not in ends and first < max(ends)
+    return (f"1–{first - 1}",) if lacks and first > MOST_IN_A_ROW + 1 else ()
 
 
 def _nobody_has(lacking: Iterable[str], names: Iterable[str]) -> list[str]:

@@ -12,6 +12,7 @@ from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, warning
 from tally.folder.election import FILE as ELECTION
 from tally.records.atomic import SEAL
+from tally.records.beside.later_signs import later_signs
 from tally.records.beside.later_work import later_work
 from tally.records.beside.notes import notes_beside
 from tally.records.beside.other_results import later_results
@@ -27,12 +28,14 @@ _TYPED = ("ballots", "second", "rulings", "candidates", "roster", "rules")
 
 
 def ballots_changed(record: Mapping[str, Any], folder: Path | None) -> list[Problem]:
-    """Say when ballots or rulings were changed after the count (T698), or lie in files that it did not read."""
+    """Say when ballots or rulings were changed after the count (T698), or lie in files that it did not read; and what
+    was noted on them since."""
     if folder is None or record["entry"] == "none":
         return []
     found, remedy = say("计票以后改动过，文书上仍是改动前的结果"), say("先照上次的命令重新计票，再打印文书")
     changed = [warning("T698", path, found, remedy) for path in changed_files(record, folder)]
-    return changed + corrected_elsewhere(record, folder)
+    said = changed + corrected_elsewhere(record, folder)
+    return [*said, *later_signs(record, folder, {one.place.partition(" › ")[0] for one in said})]
 
 
 def warned_of_ballots(record: Mapping[str, Any], out: Path) -> Message | None:

@@ -30,6 +30,9 @@ _MOST_LINES = 100
 _OTHER_PAPERS = regex(
     "[议日流]程|名[册单]|签到|主持|办法|须知|座[位次]|简[历介]|分工|讲话|致辞|[开闭]幕|新闻|请示|批复|通知|工作报告|票样|样[票张]"
 )
+_RULED_ANEW = regex(
+    r"\d号选?票[^，。；]{0,8}有效|(撤销|撤回|收回)[^，。；]{0,8}裁定|裁定[^，。；]{0,4}(撤销|撤回|作废)"
+)
 _EARLIER = regex("推荐|预选|测评|上[届次]")  # the same people had other votes there
 
 
@@ -47,7 +50,10 @@ def concerns_the_count(path: Path, election: Election) -> bool:
     gone = rf"取消.{{0,4}}({names})|({names})(同志)?[^，。\n]{{0,6}}(退出|不再作为|资格.{{0,2}}取消)"
     named = rf"({names})\D{{0,8}}\d+票|{gone}" if is_a_usual_paper(path) else names
     if not (names and re.search(named, text)):
-        return any("票" in line and (speaks_of_ballots(line[:200]) or lists_void(line)) for line in text.splitlines())
+        lines = [line for line in text.splitlines() if "票" in line]
+        return any(
+            speaks_of_ballots(line[:200]) or lists_void(line) or _RULED_ANEW.search(line[:200]) for line in lines
+        )
     # An entry saved as text is held against the count like any other.
     return path.suffix.lower() != ".txt" or not read_ballot_file(election, SheetPath(path), entry=True).piles
 

@@ -35,7 +35,7 @@ from tally.records.store import ENTRIES, FILE
 from tally.records.vote_chain import OUT, seen_from
 from tally.sheets.paths import SheetPath
 
-_COPYING = 30  # seconds within which the files of a folder arrive together
+COPYING = 30  # seconds within which the files of a folder arrive together
 _REMEDY = say("核对哪一份是改好的；要计另一份的，重新计票")
 
 
@@ -102,10 +102,10 @@ class _Count:
         own = {(self.folder / name).resolve() for name in self.inputs}
         counted = (self.folder / file["path"] for file in self.entries)
         since = max((path.stat().st_mtime for path in counted if path.is_file()), default=self.written.st_mtime)
-        since = min(since + _COPYING, self.written.st_mtime)
+        since = min(since + COPYING, self.written.st_mtime)
         files = {path for home in homes for path in home.glob("[!~.]*") if path.suffix.lower() in SUFFIXES} - own
         small = {path: path.stat() for path in files if path.is_file() and path.stat().st_size <= MOST_BYTES}
-        brought = self.written.st_ctime + _COPYING  # a file from another computer keeps the time of its last saving
+        brought = self.written.st_ctime + COPYING  # a file from another computer keeps the time of its last saving
         later = [(-at.st_mtime, path) for path, at in small.items() if at.st_mtime > since or at.st_ctime > brought]
         for _, path in sorted(later)[:MOST_BESIDE]:
             if self._holds_ballots(path) and self._is_new(path):

@@ -1,0 +1,63 @@
+"""What people have noted since a count without changing a cell (计票以后的记号): a text, a colour, a file's name.
+
+A count would warn of each. So the files that are new are read as a count reads them, and the same is said.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from contextlib import suppress
+from functools import cache
+from os import stat_result
+from pathlib import Path
+from typing import Any
+
+from tally.ballots.ballot_file import read_ballot_file
+from tally.domain.election import Election
+from tally.domain.problem import Problem, Problems
+from tally.records.beside.later_work import COPYING
+from tally.records.beside.unused_ballots import MOST_FILES, as_counted, piles_of
+from tally.records.beside.workbooks import MOST_BYTES
+from tally.records.journal import sha256
+from tally.records.lying_about import TEXTS, put_by_people, rooms, unread_texts
+from tally.records.store import FILE
+from tally.records.vote_chain import OUT, seen_from
+from tally.sheets.paths import SheetPath
+
+_OF_LOOKS_AND_NAMES = ("T279", "T877", "T882")
+
+
+def later_signs(record: Mapping[str, Any], folder: Path, known: Collection[str]) -> Iterator[Problem]:
+    """Warn of later texts on the count (T889, T857), of rows that were coloured (T279, T882) and of a file that is now
+    called discarded (T877). Of files that are `known` something was said already."""
+    election = cache(lambda: as_counted(record, folder))
+    with suppress(Problems, OSError):  # the record may have travelled alone
+        counted = (folder / OUT / FILE).stat()
+        texts = put_by_people(folder, [*rooms(folder), folder / OUT], TEXTS)
+        earlier = {seen_from(path, folder) for path in texts if _was_there(path.stat(), counted)}
+        if len(earlier) < len(texts):
+            read = {*known, *earlier, *(file["path"] for file in record["inputs"])}
+            yield from unread_texts(election(), read, cache(lambda: piles_of(record, election())))
+        said = {(one["code"], one["found"]) for one in record.get("problems", ())}
+        files = {file["path"]: file for file in record["inputs"] if file["role"] in ("ballots", "candidates")}
+        for file in (file for name, file in files.items() if name not in known):
+            for path in _now(folder / file["path"], file["sha256"]):
+                told = (one for one in _said_of(path, file["role"], election()) if one.code in _OF_LOOKS_AND_NAMES)
+                yield from (one for one in told if (one.code, str(one.found)) not in said)
+
+
+def _said_of(path: Path, role: str, election: Election) -> Sequence[Problem]:
+    return election.remarks if role == "candidates" else read_ballot_file(election, SheetPath(path)).problems
+
+
+def _was_there(file: stat_result, record: stat_result) -> bool:
+    """A file that is brought from another computer keeps the time of its last saving."""
+    return file.st_mtime <= record.st_mtime and file.st_ctime <= record.st_ctime + COPYING
+
+
+def _now(path: Path, digest: str) -> list[Path]:
+    """Return a small file if it was saved since; or, where it is gone, the same under another name."""
+    if path.is_file():
+        return [path] if path.stat().st_size <= MOST_BYTES and sha256(path) != digest else []
+    beside = sorted(path.parent.glob(f"[!~.]*{path.suffix}"))[:MOST_FILES]
+    return [one for one in beside if one.is_file() and one.stat().st_size <= MOST_BYTES and sha256(one) == digest][:1]

@@ -1,0 +1,65 @@
+"""Whoever prints, or prepares the next vote, is told what a count would say of all that was noted since."""
+
+from __future__ import annotations
+
+import os
+import re
+from pathlib import Path
+
+import pytest
+from openpyxl import load_workbook
+from openpyxl.styles import PatternFill
+
+from building import TEN, a_folder, a_workbook, ballot_rows
+from running import tally
+
+pytestmark = pytest.mark.long
+
+
+@pytest.fixture
+def counted(tmp_path: Path) -> Path:
+    (a_folder(tmp_path) / "票").mkdir()
+    a_workbook(tmp_path / "票/一组.xlsx", {"党委委员": ballot_rows(TEN)})
+    assert tally("count", "票", cwd=tmp_path).status == 0
+    return tmp_path
+
+
+def on_printing(folder: Path) -> list[str]:
+    return re.findall(r"T\d{3}", tally("report", "--only", "D11", "--format", "txt", cwd=folder).err)
+
+
+@pytest.mark.parametrize(
+    ("file", "text", "said"),
+    [
+        ("票/更正说明.txt", "1号、4号票作废", ["T889"]),
+        ("复点.txt", "复点：丙三5票，丁四7票", ["T889"]),
+        ("票/监票人说明.txt", "经复核，1号票有效，原裁定撤销", ["T889"]),
+        ("用餐安排.txt", "十二点在食堂", []),
+    ],
+)
+def test_a_text(file: str, text: str, said: list[str], counted: Path) -> None:
+    (counted / file).write_text(text, "utf-8")
+    assert on_printing(counted) == said
+    os.utime(counted / file, (0, 0))  # then the count has seen it
+    assert on_printing(counted) == []
+
+
+@pytest.mark.parametrize(("file", "code"), [("票/一组.xlsx", "T882"), ("candidates.xlsx", "T279")])
+def test_a_row_painted_red(file: str, code: str, counted: Path) -> None:
+    book = load_workbook(counted / file)
+    book.save(counted / file)
+    assert on_printing(counted) == []
+    for cell in book.worksheets[0][3]:
+        cell.fill = PatternFill("solid", fgColor="FF0000")
+    book.save(counted / file)
+    assert on_printing(counted) == [code]
+    tally("count", "票", cwd=counted)
+    book.worksheets[0].sheet_view.zoomScale = 120
+    book.save(counted / file)
+    assert on_printing(counted) == []
+
+
+@pytest.mark.parametrize(("name", "said"), [("一组（作废）.xlsx", ["T877"]), ("第一组.xlsx", [])])
+def test_a_file_renamed(name: str, said: list[str], counted: Path) -> None:
+    (counted / "票/一组.xlsx").rename(counted / "票" / name)
+    assert on_printing(counted) == said

@@ -124,3 +124,9 @@ def test_an_answer_that_bears_no_name(sender: str, asked: bool, tmp_path: Path) 
     a_workbook(tmp_path / "b.xlsx", {"党委委员": [("序号", "提交答卷时间", "您的姓名", *NAMES), *rows]})
     run = tally("count", "b.xlsx", "--seats", 3, cwd=tmp_path)
     assert ("都已计入：18行" in run.err, sender in run.out + run.err) == (asked, False)
+
+
+@pytest.mark.parametrize(("marks", "asked"), [(4, False), (5, True)])
+def test_a_few_question_marks_in_a_workbook_are_meant(marks: int, asked: bool, tmp_path: Path) -> None:
+    rows = [*ballots(range(1, marks + 1), "○○?×"), *ballots(range(marks + 1, 41))]
+    assert ("T855" in counted(tmp_path, rows).err) == asked

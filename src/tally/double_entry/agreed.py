@@ -210,7 +210,10 @@ def certified(election: Election, counted: Counted) -> Certified:
             files[file] = files.get(file, True) and agreed
             if kept is not None and not agreed:
                 found = say("核定以后又改动过，不再算双人录入")
-                problems.append(warning("T615", pile.name, found, say("改动过的，重新核对两份录入")))
+                remedy = say("改动过的，重新核对两份录入")
+                if election.method.legend.typed or election.method.foreign_marks == "read":
+                    remedy = say("{remedy}；核定以后才写 typed、foreign_marks 的，读法变了，也一样", remedy=remedy)
+                problems.append(warning("T615", pile.name, found, remedy))
     whole = bool(files) and all(files.values())
     return Certified(frozenset(file for file, agreed in files.items() if agreed), whole, tuple(problems))
 

@@ -63,7 +63,8 @@ def has_votes_down(grid: Grid) -> bool:
     for row in grid.rows_with(lambda text: kind_of(text) == "person", WITHIN, digits=False)[:1]:
         own = (text for text in grid.row_texts(row) if text.strip() and folded(text) not in COUNTING)
         kinds = [figure_of(text) for text in own if not is_result(text)]
-        return kinds in (["person", "approve"], ["person", "approve", "remark"])
+        titled = np.count_nonzero(grid.codes[:, :row], axis=0).max(initial=0) <= 2  # else ballots stand above it
+        return bool(titled) and kinds in (["person", "approve"], ["person", "approve", "remark"])
     return False
 
 

@@ -44,6 +44,26 @@ def test_a_text(file: str, text: str, said: list[str], counted: Path) -> None:
     assert on_printing(counted) == []
 
 
+def test_the_screen_kept_in_a_file(counted: Path) -> None:
+    (counted / "计票结果.txt").write_text(tally("count", "票", cwd=counted).out, "utf-8")
+    assert on_printing(counted) == []
+
+
+def test_a_paper_under_another_name(counted: Path) -> None:
+    tally("report", "--only", "D11", "--format", "docx", cwd=counted)
+    (counted / "选举结果报告单.docx").write_bytes(next(counted.glob("out/D11*.docx")).read_bytes())
+    assert on_printing(counted) == []
+
+
+def test_a_sheet_that_was_not_counted_is_not_said_to_be(tmp_path: Path) -> None:
+    sheets = {"正式": ballot_rows(TEN), "演练": ballot_rows(TEN)}
+    book = load_workbook(a_workbook(a_folder(tmp_path) / "票.xlsx", sheets))
+    tally("count", "票.xlsx#正式", cwd=tmp_path)
+    book.worksheets[0].sheet_view.zoomScale = 120
+    book.save(tmp_path / "票.xlsx")
+    assert "T877" not in on_printing(tmp_path)
+
+
 @pytest.mark.parametrize(("file", "code"), [("票/一组.xlsx", "T882"), ("candidates.xlsx", "T279")])
 def test_a_row_painted_red(file: str, code: str, counted: Path) -> None:
     book = load_workbook(counted / file)

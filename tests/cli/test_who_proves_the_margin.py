@@ -91,7 +91,7 @@ def test_what_labels_a_sum_is_nobody(word: str, tmp_path: Path) -> None:
 def test_one_list_with_a_column_of_ticks_for_each_committee(
     ticks: tuple[str, str], asked: bool, tmp_path: Path
 ) -> None:
-    rows = [("姓名", "党委委员", "纪委委员"), *((name, "√", "") for name in PEOPLE), ("何秋分", *ticks)]
+    rows = [("姓名", "党委委员", "纪委委员", "现任职务"), *((name, "√", "") for name in PEOPLE), ("何秋分", *ticks)]
     for above, said in (([], asked), ([("", "现任")], False)):
         a_workbook(a_folder(tmp_path) / "candidates.xlsx", {"党委委员": [*above, *rows]})
         assert ("T281" in tally("verify-margin", cwd=tmp_path).err) == said

@@ -30,15 +30,12 @@ def ticked_for_the_other(table: Table, rows: Sequence[Row], kind: Kind) -> Itera
     headings = ["".join(text.split()) for text in table.rows[rows[0].number - 1]] if rows and kind in _HEADING else []
     columns = {body: at for at, text in enumerate(headings) for body in _HEADING if _HEADING[body].fullmatch(text)}
     ticks = [{body for body, at in columns.items() if table.text(row.number, at) not in _NOT_TICKED} for row in rows]
-    # Where somebody has no tick, or 现任 stands over them, they tell what people are now.
-    if (
-        len(columns) < len(_HEADING)
-        or not all(ticks)
-        or _AT_PRESENT.search("".join(chain(*table.rows[: rows[0].number])))
-    ):
+    # Where several have no tick, or 现任 stands over them, they tell what people are now.
+    above = "".join(chain(*table.rows[: rows[0].number - 1])) if columns else ""
+    if len(columns) < len(_HEADING) or ticks.count(set()) > 1 or _AT_PRESENT.search(above):
         return
     for row, ticked in zip(rows, ticks, strict=True):
-        if kind not in ticked:
+        if ticked and kind not in ticked:
             found = say(
                 "{name}在“{heading}”一列没有标上，这张表上的人却都算作它的候选人",
                 name=row["name"],

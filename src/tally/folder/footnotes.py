@@ -65,8 +65,7 @@ def _notes(table: Table, listed: Collection[int] = ()) -> Iterator[tuple[str, st
 def _columns_of_codes(table: Table, rows: Sequence[Row]) -> list[int]:
     """Return the columns that may tell by a single character what people are, and that no rule reads."""
     headings = table.rows[rows[0].number - 1] if rows else ()
-    own = (at for at, text in enumerate(headings) if _OF_CODES.search(text) and at not in rows[0].columns.values())
-    return [at for at in own if all(len(table.text(row.number, at)) <= 1 for row in rows)]
+    return [at for at, text in enumerate(headings) if _OF_CODES.search(text) and at not in rows[0].columns.values()]
 
 
 def _denying_codes(note: str) -> set[str]:

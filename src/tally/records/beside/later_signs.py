@@ -20,7 +20,8 @@ from tally.records.beside.unused_ballots import MOST_FILES, as_counted, piles_of
 from tally.records.beside.workbooks import MOST_BYTES
 from tally.records.journal import sha256
 from tally.records.lying_about import TEXTS, put_by_people, rooms, unread_texts
-from tally.records.store import FILE
+from tally.records.paper_index import known_papers
+from tally.records.store import FILE, as_typed
 from tally.records.vote_chain import OUT, seen_from
 from tally.sheets.paths import SheetPath
 
@@ -37,17 +38,31 @@ def later_signs(record: Mapping[str, Any], folder: Path, known: Collection[str])
         earlier = {seen_from(path, folder) for path in texts if _was_there(path.stat(), counted)}
         if len(earlier) < len(texts):
             read = {*known, *earlier, *(file["path"] for file in record["inputs"])}
-            yield from unread_texts(election(), read, cache(lambda: piles_of(record, election())))
+            told = unread_texts(election(), read, cache(lambda: piles_of(record, election())))
+            yield from (one for one in told if not _tells_the_result(one, record, folder))
         said = {(one["code"], one["found"]) for one in record.get("problems", ())}
-        files = {file["path"]: file for file in record["inputs"] if file["role"] in ("ballots", "candidates")}
-        for file in (file for name, file in files.items() if name not in known):
+        files = [file for file in record["inputs"] if file["role"] in ("ballots", "candidates")]
+        for file in (file for file in files if file["path"] not in known):
             for path in _now(folder / file["path"], file["sha256"]):
-                told = (one for one in _said_of(path, file["role"], election()) if one.code in _OF_LOOKS_AND_NAMES)
-                yield from (one for one in told if (one.code, str(one.found)) not in said)
+                own = (one for one in _said_of(file, path, election()) if one.code in _OF_LOOKS_AND_NAMES)
+                new = [one for one in own if (one.code, str(one.found)) not in said]
+                said |= {(one.code, str(one.found)) for one in new}
+                yield from new
 
 
-def _said_of(path: Path, role: str, election: Election) -> Sequence[Problem]:
-    return election.remarks if role == "candidates" else read_ballot_file(election, SheetPath(path)).problems
+def _said_of(file: Mapping[str, Any], path: Path, election: Election) -> Sequence[Problem]:
+    if file["role"] == "candidates":
+        return election.remarks
+    return read_ballot_file(election, SheetPath.parse(as_typed(file, path))).problems
+
+
+def _tells_the_result(problem: Problem, record: Mapping[str, Any], folder: Path) -> bool:
+    """Whether the text in question is a paper of this count under another name, or its screen."""
+    from tally.records.loose_texts import text_of
+
+    path = folder / problem.place.partition(" › ")[0]
+    printed = {paper.get("sha256") for paper in known_papers(folder / OUT).values()}
+    return record["check_code"] in text_of(path) or sha256(path) in printed
 
 
 def _was_there(file: stat_result, record: stat_result) -> bool:

@@ -19,7 +19,7 @@ import numpy as np
 from tally.ballots.ballot_columns import NUMBER_HEADING
 from tally.ballots.ballot_file import read_ballot_file
 from tally.ballots.by_hand.results import is_read
-from tally.ballots.files.left_out import rival_sheets
+from tally.ballots.files.left_out import left_out, rival_sheets
 from tally.ballots.files.paths import still_open
 from tally.ballots.files.versions import other_versions
 from tally.ballots.headings import read_headings
@@ -30,7 +30,7 @@ from tally.documents.ballot_workbook import refuse_unfit, write_workbook
 from tally.domain.ballot import Batch
 from tally.domain.election import Contest, Election
 from tally.domain.message import say
-from tally.domain.problem import Problem, Problems, Severity, error, refuse
+from tally.domain.problem import Problem, Problems, Severity, error, place, refuse
 from tally.sheets.arrow_columns import texts, whole_numbers
 from tally.sheets.grid import Grid
 from tally.sheets.inert import RUN, inert
@@ -64,17 +64,25 @@ def tables_of(election: Election, target: SheetPath) -> tuple[dict[str, Any], li
         for batch, grid in zip(batches, read.grids, strict=True)
     }
     rulings = left_behind(election, (sheet for _, sheet in read.sheets))
-    beside = [*_in_other_sheets(election, target), *rival_sheets(election, target)] if target.sheet else []
+    beside = _in_other_sheets(election, target, batches) if target.sheet else []
     beside += in_other_folders(election, [shown])
     return tables, [*read.problems, *beside, *rulings, *other_versions(election, [shown])], read.unused
 
 
-def _in_other_sheets(election: Election, target: SheetPath) -> list[Problem]:
-    """Return the warnings of notes and hand counts on sheets without ballots: one sheet alone loses them."""
+def _in_other_sheets(election: Election, target: SheetPath, own: Sequence[Batch]) -> list[Problem]:
+    """Return the warnings of notes, hand counts and rival sheets, and what a count of this sheet says of those that no
+    count of the whole file takes for ballots (T879): one sheet alone loses them."""
     whole = read_ballot_file(election, SheetPath(target.file), entry=True)
     sheets = [grid for grid in whole.by_hand if grid.sheet != target.sheet and not is_read(grid, whole.piles)]
     places = tuple(f"{grid.place()} › " for grid in sheets)
-    return [one for one in whole.problems if one.severity is Severity.WARNING and f"{one.place} › ".startswith(places)]
+    said = [one for one in whole.problems if one.severity is Severity.WARNING and f"{one.place} › ".startswith(places)]
+    said += rival_sheets(election, target)
+    known = {
+        place(*name.split(" › ")[:2]) for name in (*(one.place for one in said), *(one.name for one in whole.piles))
+    }
+    part = (shown_path(target.file, election.folder), str(target).rpartition("#")[2])
+    unread = () if target.area else left_out(election, [part], lambda: own)
+    return said + [one for one in unread if one.code != "T857" and place(*one.place.split(" › ")[:2]) not in known]
 
 
 def _refuse_several(batches: Sequence[Batch], contests: Mapping[str, Contest], shown: str) -> None:

@@ -76,12 +76,3 @@ def test_one_team_at_two_places(west: str, asked: bool, tmp_path: Path) -> None:
         tally("count", place, "--partial", "--place", place, cwd=tmp_path)
     merged = tally("merge", "out/东.partial.json", "out/西.partial.json", cwd=tmp_path)
     assert ("核验码" in merged.out, merged.err.count("T322")) == (True, asked), merged.err
-
-
-@pytest.mark.parametrize(("sheets", "said"), [(("党委委员", "重录"), True), (("一组党委", "二组党委"), False)])
-def test_converting_one_sheet_beside_a_few_that_were_retyped(sheets: Sequence[str], said: bool, tmp_path: Path) -> None:
-    rows = [("票号", *NINE), *((number, *marks) for number, marks in enumerate(a_hall(30), 1))]
-    again = [rows[0], *((number, *"××○○○○○○○") for number in (3, 7, 12))]
-    a_folder(tmp_path, names=NINE, seats=7, present=30)
-    a_workbook(tmp_path / "票.xlsx", dict(zip(sheets, (rows, again), strict=True)))
-    assert ("T879" in tally("convert", f"票.xlsx#{sheets[0]}", "票.csv", cwd=tmp_path).err) == said

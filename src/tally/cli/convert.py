@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from pathlib import Path
 from typing import Annotated
 
@@ -10,7 +11,7 @@ import typer
 from tally.cli.console import Console, ElectionPath, with_console
 from tally.cli.result import show_unused
 from tally.cli.usage import MisuseError
-from tally.domain.message import say
+from tally.domain.message import Message, say
 from tally.domain.problem import Problems, error
 
 Source = Annotated[str, typer.Argument(metavar="IN", help="录入表：文件或 文件#工作表", show_default=False)]
@@ -49,8 +50,8 @@ def command(
         raise MisuseError(say("与 IN 是同一个文件"), "OUT")
     if wanted.file.suffix.lower() in COLUMNAR:
         to = path / f"{wanted.file.stem}.csv" if folder else path
-        rows = copy_columns(ColumnFile(wanted.file, wanted.file.name), to, in_place_of_no_entry)
-        console.wrote(to, say("已写入 {path}（{ballots}张）", path=to, ballots=rows))
+        file = ColumnFile(wanted.file, wanted.file.name)
+        console.wrote(to, _written(to, copy_columns(file, to, in_place_of_no_entry), file.names))
         return
     read = read_election(find_election(election, source))
     tables, remarks, unused = tables_of(read, wanted)
@@ -65,6 +66,15 @@ def command(
         write_table(table, to, lambda file: in_place_of_no_entry(file, made))
         note_made(read.folder, to, [wanted.file], remarks)
         compared_files.keep(read.folder / "out", [to])
-        console.wrote(to, say("已写入 {path}（{ballots}张）", path=to, ballots=table.num_rows))
+        console.wrote(to, _written(to, table.num_rows, table.column_names))
     show_unused(console, unused)
     console.tell(remarks)
+
+
+def _written(path: Path, rows: int, headings: Iterable[str]) -> Message:
+    """Under 张数 a row stands for several ballots."""
+    from tally.ballots.layouts.layout import kind_of
+
+    if "times" in map(kind_of, headings):
+        return say("已写入 {path}（{count}行，张数照原表）", path=path, count=rows)
+    return say("已写入 {path}（{ballots}张）", path=path, ballots=rows)

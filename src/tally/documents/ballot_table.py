@@ -116,8 +116,11 @@ def _table(grid: Grid, batch: Batch, contest: Contest) -> Any:
     if len({*batch.teams}) > 1:  # a count compares them
         names.append("组别")
         columns.append(texts(np.array(batch.teams)[batch.first_of_rows()].tolist()).dictionary_encode())
+    lines = [grid.cell_of(row, headings.read[0])[0] + 1 for row in rows.tolist()]
+    if len({*places.values()}) == len({*lines}) == 1:  # each ballot was a column: all cells would get one address
+        places, lines = {}, [*range(2, len(lines) + 2)]
     names.append(ROW)
-    columns.append(whole_numbers(grid.cell_of(row, headings.read[0])[0] + 1 for row in rows.tolist()))
+    columns.append(whole_numbers(lines))
     source = {"sheet": grid.sheet, "contest": contest.id, "columns": places}
     metadata = {SOURCE: json.dumps(source, ensure_ascii=False).encode("utf-8")}
     fields = [

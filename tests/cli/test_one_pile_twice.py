@@ -45,8 +45,10 @@ def test_people_may_say_that_they_are_two(tmp_path: Path) -> None:
 
 
 def test_stacks_that_were_dealt_out_evenly_are_not_refused(tmp_path: Path) -> None:
-    stacks = sorted(a_hall(40))
-    assert "错误" not in in_one_sheet(tmp_path, [*stacks, *stacks[::-1]]).err
+    dealt = a_hall(40)
+    stacks = [*sorted(dealt), *a_hall()[40:80], *sorted(dealt, key=lambda marks: marks[::-1])]
+    said = in_one_sheet(tmp_path, stacks).err
+    assert ("注意 T322" in said, "错误" in said) == (True, False)
 
 
 def tally_sheets(folder: Path, titles: Mapping[str, str]) -> None:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from io import BytesIO
 
 import pytest
-from hypothesis import HealthCheck, given, settings
+from hypothesis import HealthCheck, example, given, settings
 from hypothesis import strategies as st
 
 from property.raw_sheets import BLANK, TEXT, RawSheet, address, package
@@ -142,6 +142,8 @@ def test_an_empty_text_that_a_formula_came_to_is_no_doubt() -> None:
 
 @QUIET
 @given(st.lists(st.sampled_from([0, 25, 26, 51, 52, 77, 78, 100, 701, 702, 728, 1500]), min_size=1, max_size=4))
+@example([52, 77])
+@example([78, 100, 728, 1500])
 def test_a_sheet_is_as_wide_as_its_widest_row(widths: list[int]) -> None:
     """Rows stand so far apart that each is met by the quick pass, which skips columns that it knows."""
     sheet, filler = RawSheet(), " " * 2 * LOOKED_AT

@@ -163,13 +163,14 @@ def _within_a_team(pile: Entered, all_piles: Sequence[Entered]) -> tuple[str, ..
 
 
 def _before_a_team(pile: Entered, all_piles: Sequence[Entered]) -> tuple[str, ...]:
-    """Return the first 票号 of a team that lacks them: all other teams begin with 1, and none ends where it begins."""
-    starts, _ = pile.numbers.runs
+    """Return the first 票号 of a team that lacks them: all other teams begin with 1, none ends where it begins,
+    and it does not run on beyond them."""
+    starts, stops = pile.numbers.runs
     others = [other.numbers for other in all_piles if other is not pile]
     if len(starts) != 1 or pile.numbers.size != pile.ballots or not 1 < len(others) < _EARLY or starts[0] <= 1:
         return ()
     first, ends = int(starts[0]), [int(other.runs[1].max(initial=0)) for other in others]
-    lacks = all(other.has("1") for other in others) and first not in ends and first < max(ends)
+    lacks = all(other.has("1") for other in others) and first not in ends and stops[0] <= max(ends)
     return (f"1–{first - 1}",) if lacks and first > MOST_IN_A_ROW + 1 else ()
 
 

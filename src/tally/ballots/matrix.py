@@ -75,6 +75,7 @@ def read_matrix(
     *,
     doubles: bool = False,
     stretch: bool = False,
+    entire: bool = False,
     finished: bool = False,
     guessed: bool = False,
 ) -> Sheet:
@@ -82,8 +83,9 @@ def read_matrix(
 
     With `doubles` a 票号 twice is no problem yet, nor a 备注 against the marks: an entry that is compared with another
     one may hold them. A `stretch` is a part of a file in columns: each of its rows is there because somebody wrote it,
-    its 票号 are compared with those of the whole file, and more may follow. In a `finished` entry the last rows
-    may be blank ballots like any others. Of a `guessed` contest nobody knows the seats, so no verdict is compared.
+    its 票号 are compared with those of the whole file, and more may follow. Traces of slips are looked for in it only
+    where it is the `entire` file. In a `finished` entry the last rows may be blank ballots like any others. Of a
+    `guessed` contest nobody knows the seats, so no verdict is compared.
 
     Problems: T330–T335 (headings), T330 ballots above them, T858 other headings below them,
     T336 an empty row, T337 a row without 票号, T338 an unmarked last row, T339 a cell nothing reads,
@@ -149,7 +151,8 @@ def read_matrix(
         columns=columns_of(headings, contest),
         origin=grid.origin,
     )
-    if not stretch:
+    entire = entire or not stretch
+    if entire:
         problems += _in_a_row(grid, headings, contest, batch) or said_by_number(
             _in_a_row(grid, headings, contest, put_back(batch))
         )
@@ -161,12 +164,12 @@ def read_matrix(
     problems += weighed
     if errors_among(problems):
         return Sheet(None, tuple(problems))
-    problems += [] if stretch else sums_that_differ(grid, headings, batch, contest.seats)
-    if not stretch and (skipped := skipped_cells(grid, people, batch, method.legend)):
+    problems += sums_that_differ(grid, headings, batch, contest.seats) if entire else []
+    if entire and (skipped := skipped_cells(grid, people, batch, method.legend)):
         batch = replace(batch, skipped=skipped)
-    if not stretch and (moved_up := behind_two_signs(grid, people, batch)):
+    if entire and (moved_up := behind_two_signs(grid, people, batch)):
         batch = replace(batch, moved_up=moved_up)
-    if not stretch and (teams := teams_of(grid, headings.row, batch)):
+    if entire and (teams := teams_of(grid, headings.row, batch)):
         batch = replace(batch, teams=teams)
     if not (stretch and tail):
         return Sheet(batch, tuple(problems))

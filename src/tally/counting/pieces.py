@@ -320,7 +320,7 @@ def _count_columns(
             if stretch.batch is None:
                 refused = True
             else:
-                part = _count_batch(election, stretch.batch, Numbers(), rulings, problems, part=True)
+                part = _count_batch(election, stretch.batch, Numbers(), rulings, problems, part=not file.is_short)
                 parts.append(replace(part, unmarked=stretch.unmarked, tail=stretch.tail))
                 whole.append(stretch.whole)
                 texts += stretch.texts
@@ -334,7 +334,7 @@ def _count_columns(
         return None
     nothing = PileCount(contest.id, file.shown, Count.zero(contest.id, len(contest.candidates)), 0, Numbers())
     numbers = Numbers.of(np.concatenate(whole), texts)
-    return replace(joined([nothing, *parts]), numbers=numbers, columns=headings.candidates)
+    return replace(joined(parts or [nothing]), numbers=numbers, columns=headings.candidates)
 
 
 def joined(piles: Sequence[PileCount], *, numbers: bool = False) -> PileCount:

@@ -1,7 +1,7 @@
 """Short Parquet and Arrow files that somebody made from a sheet, with its notes and its row of totals.
 
-They are counted stretch by stretch, as millions of ballots are, and that reader looks only at ballots. So the same
-cells are read once more as the sheet that they were.
+Their reader takes every row for a ballot, as it does with millions. So the same cells are read once more as the sheet
+that they were.
 """
 
 from __future__ import annotations
@@ -12,7 +12,6 @@ from collections.abc import Iterator, Sequence
 from contextlib import suppress
 
 from tally.ballots.by_hand.totals import of_no_ballots
-from tally.ballots.columnar.column_file import LONG
 from tally.ballots.columnar.column_grid import as_grid
 from tally.counting.cutting import Piece
 from tally.counting.pieces import PieceCount, count_piece
@@ -24,24 +23,22 @@ from tally.sheets.paths import SheetPath, stamp_of
 from tally.sheets.workbook import Delimited
 
 _OF_WORDS_AND_TOTALS = frozenset({"T857", "T877", "T885", "T886"})
-_OF_A_WHOLE_PILE = frozenset({"T880", "T881", "T883"})
 _MOST = 32  # files
 
 
 def asked_as_sheets(election: Election, files: Sequence[str], said: Sequence[Problem]) -> Iterator[Problem]:
-    """Warn of words, totals and slips in such files, unless the like was `said`. The words and totals of what
-    `convert` wrote were asked about then."""
+    """Warn of words and totals in such files, unless the like was `said`. Those of what `convert` wrote were asked
+    about then."""
     for name in [name for name in files if name.lower().endswith((*COLUMNAR,))][:_MOST]:
         with suppress(Problems, OSError):
             file = ColumnFile(path := election.folder / name, name)
-            if file.rows < LONG:
+            if file.is_short and file.source is None:
                 grid, text, as_text = as_grid(file), io.StringIO(), path.with_suffix(".csv")
                 csv.writer(text).writerows(map(grid.row_texts, range(grid.rows)))
                 book = Delimited(text.getvalue().encode(), name, "", path.stem)
                 piece = Piece(SheetPath(as_text), name, stamp=stamp_of(as_text), opened=book)
                 read = count_piece(election, piece, frozenset(), ())
-                new = _OF_A_WHOLE_PILE.union(_OF_WORDS_AND_TOTALS if file.source is None else ())
-                new -= {one.code for one in said if one.place.startswith(name)}
+                new = _OF_WORDS_AND_TOTALS - {one.code for one in said if one.place.startswith(name)}
                 asked = (*read.problems, *(() if files[1:] else _against_totals(election, read)))
                 yield from (one for one in asked if one.code in new and one.severity is Severity.WARNING)
 

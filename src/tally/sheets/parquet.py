@@ -25,6 +25,7 @@ from tally.sheets.workbook import not_there
 COLUMNAR = frozenset({".parquet", ".arrow", ".feather"})
 BLOCK_ROWS = 1 << 19
 STRETCH_ROWS = 1 << 17
+LONG = 1 << 12  # rows; fewer are read as a sheet in no time
 HASHED_AT_ONCE = 1 << 20  # bytes
 SOURCE = b"tally.source"  # key of the metadata that `tally convert` leaves
 ROW = "行"  # the row in the sheet a file was converted from
@@ -93,6 +94,11 @@ class ColumnFile:
         self._path = path
         self.groups, self.rows = len(self._groups), sum(self._groups)
         self.source = _source((self.schema.metadata or {}).get(SOURCE))
+
+    @property
+    def is_short(self) -> bool:
+        """Whether it is read as one sheet in no time, in however many groups its rows are stored."""
+        return self.rows < min(LONG, STRETCH_ROWS, BLOCK_ROWS)
 
     @property
     def with_rows(self) -> bool:

@@ -2,7 +2,7 @@
 
 Marks are texts as in a sheet, or codes 0 abstain, 1 approve, 2 oppose, 3 unclear. Where all marks of a stretch are
 plain, they are taken as they stand, and only the few rows that hold more are read as a sheet. Any other stretch, and
-any of which something is to be said, is read as the sheet that it is: there is one reader of ballots.
+any of which something is to be said, and a short file, is read as the sheet that it is: there is one reader of ballots.
 """
 
 from __future__ import annotations
@@ -30,9 +30,7 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, Severity, error, errors_among, place
 from tally.sheets.arrow_columns import numbers_of, whole_numbers
 from tally.sheets.grid import Grid, grid_of_rows
-from tally.sheets.parquet import Block, ColumnFile
-
-LONG = 1 << 12  # rows; fewer are read as a sheet in no time
+from tally.sheets.parquet import LONG, Block, ColumnFile
 
 
 @frozen
@@ -64,8 +62,8 @@ def read_block(
     Problems: T621 a column of a wrong type, T622 a missing value, T623 a number that is no code, and those of sheets.
     """
     row = block.row
-    for stretch in file.stretches(block):
-        plain = None if texts else _plain(file, stretch, contest, method, headings)
+    for stretch in [all_rows(file)] if file.is_short and file.rows else file.stretches(block):
+        plain = None if texts or file.is_short else _plain(file, stretch, contest, method, headings)
         yield plain or _of_sheet(_through_sheet(file, stretch, row, contest, method, headings)[0])
         row += stretch.num_rows
 
@@ -123,7 +121,7 @@ def _through_sheet(
     problems = _unfit(grid, stretch, headings)
     if problems:
         return Sheet(None, tuple(problems)), grid
-    read = read_matrix(grid, contest, method, file.shown, doubles=doubles, stretch=True)
+    read = read_matrix(grid, contest, method, file.shown, doubles=doubles, stretch=True, entire=file.is_short)
     if read.batch is None:
         return read, grid
     piles = [Pile(contest, read.batch)]

@@ -245,3 +245,22 @@ def test_an_empty_result_in_an_ods_is_stored_where_it_has_a_paragraph(
     content = ods_content(f"{ods_row(['票号', '甲一'])}<table:table-row>{ods_cell(1)}{cell}</table:table-row>")
     path = write_ods(tmp_path / "a.ods", content)
     assert len(open_workbook(path, "a.ods").grid("党委委员").flaws) == flaws
+
+
+@pytest.mark.parametrize(("shown", "read"), [("1", "1"), ("010", "10"), ("10张", "10"), ("10.0", "10")])
+def test_a_number_that_an_ods_shows_as_another(shown: str, read: str, tmp_path: Path) -> None:
+    cell = f'<table:table-cell office:value-type="float" office:value="10"><text:p>{shown}</text:p></table:table-cell>'
+    book = open_workbook(write_ods(tmp_path / "a.ods", ods_content(a_row(cell))), "a.ods")
+    assert book.grid(book.sheet_names[0]).text(0, 0) == read
+
+
+@pytest.mark.parametrize("suffix", [".xlsx", ".csv"])
+def test_thousands_of_headings_are_refused_unread(suffix: str, tmp_path: Path) -> None:
+    head, *rows = ballot_rows(FOUR)
+    rows = [[*head, *(f"列{at}" for at in range(5000))], *rows]
+    path = tmp_path / f"wide{suffix}"
+    if suffix == ".csv":
+        path.write_text("\n".join(",".join(str(cell or "") for cell in row) for row in rows), "utf-8")
+    else:
+        a_workbook(path, {SHEET: rows})
+    assert [code for code, _ in refused(tmp_path, path)] == ["T310"]

@@ -12,6 +12,7 @@ from tally.sheets.ods_styles import Styles
 from tally.sheets.table import Flaw, cell_text, date_text
 
 MOST_TEXT = 1 << 20
+_EXACT = 15  # digits; a spreadsheet rounds longer numbers
 FIGURES = ("float", "percentage", "currency")
 _BOXES = (("float", "1", "TRUE"), ("float", "0", "FALSE"))
 _ERROR = regex(r"#(?:[A-Z][A-Z0-9/]*[!?]?|DIV/0!)|(?:Err|错误|錯誤)\s*[:：]\s*[0-9]+")
@@ -60,6 +61,7 @@ def look_of_cell(cell: Cell, shown: str, styles: Styles, usual: str) -> Look:
         as_held = (any(map(str.isnumeric, shown)) and not VERDICT.search(shown)) or (
             shown.strip() and {*shown} <= DASHES
         )
+        as_held = as_held and not _shows_another_number(cell.attributes, shown)
         if as_held and adds_words(f'0"{shown}"'):
             return Look(Flaw.WORDED)
     else:
@@ -67,6 +69,13 @@ def look_of_cell(cell: Cell, shown: str, styles: Styles, usual: str) -> Look:
     if as_held:
         return look
     return Look(text=shown.strip()) if shown.strip() else Look(Flaw.UNSEEN)
+
+
+def _shows_another_number(cell: Mapping[str, str], shown: str) -> bool:
+    """Whether a whole number is shown as another one; noughts before it are dress."""
+    held = cell.get("office:value", "") if cell.get("office:value-type") == "float" else ""
+    whole = all(text.isascii() and text.isdecimal() and len(text) <= _EXACT for text in (held, shown))
+    return whole and int(held) != int(shown)
 
 
 def text_of(cell: Mapping[str, str], shown: str) -> str:

@@ -34,7 +34,7 @@ def command(
         tally convert ballots.xlsx 文件夹/
     """
     from tally.documents.ballot_sheets import in_place_of_no_entry
-    from tally.documents.ballot_table import WRITTEN, copy_columns, tables_of, write_table
+    from tally.documents.ballot_table import WRITTEN, copy_columns, refuse_another_pile, tables_of, write_table
     from tally.folder.election import read_election
     from tally.folder.location import find_election
     from tally.records import compared_files, journal
@@ -60,6 +60,8 @@ def command(
         raise Problems(
             [error("T483", source, found, say("指明 文件#工作表，或把 OUT 写成文件夹，每种选票各写一个文件"))]
         )
+    for contest, table in tables.items() if folder else ():
+        refuse_another_pile(path / f"{contest}.parquet", table, wanted.file, read.folder)
     made = {digest for _, digest in journal.converted_from(read.folder / "out")}
     for contest, table in tables.items():
         to = path / f"{contest}.parquet" if folder else path

@@ -10,7 +10,7 @@ import json
 from codecs import BOM_UTF8
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from contextlib import AbstractContextManager
+from contextlib import AbstractContextManager, suppress
 from pathlib import Path
 from typing import Any
 
@@ -31,11 +31,12 @@ from tally.domain.ballot import Batch
 from tally.domain.election import Contest, Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, Severity, error, place, refuse
+from tally.records import journal
 from tally.sheets.arrow_columns import texts, whole_numbers
 from tally.sheets.grid import Grid
 from tally.sheets.inert import RUN, inert
 from tally.sheets.parquet import COLUMNAR, ROW, SOURCE, ColumnFile
-from tally.sheets.paths import SheetPath, shown_path
+from tally.sheets.paths import SheetPath, recorded_path, shown_path
 
 WRITTEN = frozenset({".parquet", ".arrow", ".feather", ".csv", ".xlsx"})
 TEXTUAL = frozenset({".csv", ".xlsx"})  # of whose cells none says of what type it is
@@ -95,6 +96,22 @@ def _refuse_several(batches: Sequence[Batch], contests: Mapping[str, Contest], s
         if number > 1
     ]
     refuse(problems)
+
+
+def refuse_another_pile(path: Path, table: Any, source: Path, folder: Path) -> None:
+    """Raise `Problems` (T650) where a file whose name nobody chose holds the ballots of another file or sheet: each
+    team's would take the place of the one before. `folder` is the election's."""
+    with suppress(OSError, KeyError, AttributeError, TypeError):  # no such file, or no journal as it was written
+        digest = journal.sha256(path)
+        lines = journal.read(folder / "out") if (folder / "out" / journal.FILE).is_file() else ()
+        made = [line["inputs"] for line in lines if line["act"] == "copied" and line["details"]["sha256"] == digest]
+        if made and (old := ColumnFile(path, str(path)).source):
+            earlier, sheet = min(made[-1], default=""), json.loads(table.schema.metadata[SOURCE])["sheet"]
+            renamed = journal.sha256(source) in made[-1].values()
+            if not (renamed or earlier == recorded_path(source, folder)) or old.sheet != sheet:
+                found = say("里面是 {source} 的选票，没有覆盖", source=place(earlier, old.sheet))
+                remedy = say("两份都要计的，OUT 写成另一个文件名；要换掉它的，OUT 写成 {path}", path=path)
+                raise Problems([error("T650", str(path), found, remedy)])
 
 
 def _table(grid: Grid, batch: Batch, contest: Contest) -> Any:

@@ -55,6 +55,7 @@ def superseded(
     named = [str(problem.found.values["other"]) for problem in problems]
     with suppress(Problems, OSError, KeyError, AttributeError, TypeError):  # no journal, or not as it was written
         lines = journal.read(folder / "out")
+        problems = [one for one in problems if not _is_its_original(one, lines, files, folder)]
         problems += () if record["entry"] == "double" else _unsettled(lines, files, folder)
         problems += (changed := [*_changed_sources(lines, files, folder)])
         named += (str(one.found.values["other"]) for one in changed if "other" in one.found.values)
@@ -74,6 +75,13 @@ def superseded(
     if more or saved_above(folder, files) or (election and election.previous):
         problems += unused_ballots(record, folder, [*told, *named, *(problem.place for problem in problems)], election)
     return problems
+
+
+def _is_its_original(version: Problem, lines: Sequence[journal.Line], files: Mapping[str, str], folder: Path) -> bool:
+    """Whether what seems another version of a file is, to the byte, the one from which it was converted."""
+    other, digest = str(version.found.values["other"]), files.get(version.place)
+    made = [line["inputs"] for line in lines if line["act"] == "copied" and line["details"]["sha256"] == digest]
+    return bool(made) and (folder / other).is_file() and {other: journal.sha256(folder / other)} in made
 
 
 def _kin(lines: Sequence[journal.Line], files: Mapping[str, str]) -> set[str]:
@@ -160,6 +168,15 @@ def _settled_anew(lines: Sequence[journal.Line], files: Mapping[str, str], folde
             return
 
 
+def _sources(lines: Sequence[journal.Line], made: journal.Line) -> dict[str, str]:
+    """Return the files, with their hashes then, that a file was made from in however many steps."""
+    sources = dict(made["inputs"])
+    for line in reversed(lines[: lines.index(made)]):
+        if line["act"] == "copied" and line["details"]["sha256"] in sources.values():
+            sources = line["inputs"] | sources
+    return sources
+
+
 def _changed_sources(lines: Sequence[journal.Line], files: Mapping[str, str], folder: Path) -> Iterator[Problem]:
     """Warn where what a file was made from has changed since or was saved under a new name, unless the file itself
     was corrected after that."""
@@ -169,9 +186,9 @@ def _changed_sources(lines: Sequence[journal.Line], files: Mapping[str, str], fo
         for path in (files if line["act"] == "copied" else ())
         if path == line["details"]["path"] or files[path] == line["details"]["sha256"]
     }
-    counted = {*files.values(), *(digest for line in made.values() for digest in line["inputs"].values())}
+    counted = {*files.values(), *(digest for line in made.values() for digest in _sources(lines, line).values())}
     for path, line in made.items():
-        for source, digest in line["inputs"].items():
+        for source, digest in _sources(lines, line).items():
             file, untouched = folder / source, files[path] == line["details"]["sha256"]
             changed = file.is_file() and journal.sha256(file) not in counted
             untouched = untouched or (changed and _only_saved(folder, path, line["details"]["sha256"]))

@@ -83,3 +83,23 @@ def test_a_row_painted_red(file: str, code: str, counted: Path) -> None:
 def test_a_file_renamed(name: str, said: list[str], counted: Path) -> None:
     (counted / "票/一组.xlsx").rename(counted / "票" / name)
     assert on_printing(counted) == said
+
+
+def test_one_teams_file_taken_away(tmp_path: Path) -> None:
+    (a_folder(tmp_path) / "票").mkdir()
+    head, *rows = ballot_rows(TEN)
+    a_workbook(tmp_path / "票/一组.xlsx", {"党委委员": [head, *rows[:5]]})
+    a_workbook(tmp_path / "票/二组.xlsx", {"党委委员": [head, *rows[5:]]})
+    tally("count", "票", cwd=tmp_path)
+    (tmp_path / "票/二组.xlsx").rename(tmp_path / "票/第二组.xlsx")
+    assert on_printing(tmp_path) == []
+    (tmp_path / "票/第二组.xlsx").unlink()
+    assert on_printing(tmp_path) == ["T698"]
+    (tmp_path / "票/一组.xlsx").unlink()  # the record may be printed where the ballots never were
+    assert on_printing(tmp_path) == []
+
+
+@pytest.mark.parametrize("command", ["verify", "seal"])
+def test_whoever_verifies_or_seals_is_told_too(command: str, counted: Path) -> None:
+    (counted / "票/监票人说明.txt").write_text("经复核，1号票有效，原裁定撤销", "utf-8")
+    assert "T889" in tally(command, cwd=counted).err

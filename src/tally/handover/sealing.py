@@ -20,7 +20,7 @@ from tally.folder.election import read_election
 from tally.handover.earlier_votes import earlier_votes
 from tally.handover.election_papers import papers_not_ours
 from tally.records import journal, originals
-from tally.records.after_the_count import corrected_elsewhere
+from tally.records.after_the_count import corrected_elsewhere, with_later_signs
 from tally.records.atomic import SEAL, write_atomically
 from tally.records.doctor import open_problems
 from tally.records.later_votes import built_on
@@ -74,7 +74,8 @@ def seal_election(
         write_atomically(folder / RECOUNT, recount_script())
         notes.append(say("{file} 不是程序写出的复核脚本，已换回原来的", file=RECOUNT))
     read = read_election(election)
-    remarks += (*try_recount(read, result.record, folder), *corrected_elsewhere(result.record, election.parent))
+    remarks += (*try_recount(read, result.record, folder),)
+    remarks += (*with_later_signs(corrected_elsewhere(result.record, election.parent), result.record, election.parent),)
     remarks += (*outside(result.record, election.parent), *other_settings(said_before(folder), result.record))
     announced = [one for one in result.record["contests"] if one.get("kind") != "RD"]  # R6: not by a district
     counted = any(one.get("figure_code") and one["outcome"]["status"] != "void" for one in announced)

@@ -25,7 +25,7 @@ from tally.handover.side_words import side_words
 from tally.handover.signed_values import signed_values
 from tally.handover.uncompared import other_records, uncompared, words_in_the_index, words_in_the_manifest
 from tally.records import journal
-from tally.records.after_the_count import corrected_elsewhere, replaced_since
+from tally.records.after_the_count import corrected_elsewhere, replaced_since, with_later_signs
 from tally.records.atomic import SEAL
 from tally.records.beside.superseded import superseded
 from tally.records.later_votes import (
@@ -225,7 +225,7 @@ def _one_vote(path: Path, election: Path | None, verified: Collection[Path] = ()
             problems += (one for one in beside if one.place == ENTRIES)
             problems += open_at_the_desk(root, [file["path"] for file in result.record["inputs"]])
         elif result.holds and not replaced_since(path):
-            problems += corrected_elsewhere(result.record, root)
+            problems += with_later_signs(corrected_elsewhere(result.record, root), result.record, root)
         if result.holds and folder == out and not damaged:
             problems = with_rival_entries(problems, result.record, root, out)
             problems += uncompared(result.record, out, {one.place for one in problems})

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterator, Mapping
+from collections.abc import Container, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
@@ -34,7 +34,11 @@ def ballots_changed(record: Mapping[str, Any], folder: Path | None) -> list[Prob
         return []
     found, remedy = say("计票以后改动过，文书上仍是改动前的结果"), say("先照上次的命令重新计票，再打印文书")
     changed = [warning("T698", path, found, remedy) for path in changed_files(record, folder)]
-    said = changed + corrected_elsewhere(record, folder)
+    return with_later_signs(changed + corrected_elsewhere(record, folder), record, folder)
+
+
+def with_later_signs(said: Sequence[Problem], record: Mapping[str, Any], folder: Path) -> list[Problem]:
+    """Return what was `said`, and what a count would say now of the files that it does not name."""
     return [*said, *later_signs(record, folder, {one.place.partition(" › ")[0] for one in said})]
 
 

@@ -1,4 +1,4 @@
-"""What people have noted since a count without changing a cell (计票以后的记号): a text, a colour, a file's name.
+"""What people have noted since a count without changing a cell (计票以后的记号): a text, a colour, a file moved.
 
 A count would warn of each. So the files that are new are read as a count reads them, and the same is said.
 """
@@ -14,7 +14,8 @@ from typing import Any
 
 from tally.ballots.ballot_file import read_ballot_file
 from tally.domain.election import Election
-from tally.domain.problem import Problem, Problems
+from tally.domain.message import say
+from tally.domain.problem import Problem, Problems, warning
 from tally.records.beside.later_work import COPYING
 from tally.records.beside.unused_ballots import MOST_FILES, as_counted, piles_of
 from tally.records.beside.workbooks import MOST_BYTES
@@ -30,7 +31,7 @@ _OF_LOOKS_AND_NAMES = ("T279", "T877", "T882")
 
 def later_signs(record: Mapping[str, Any], folder: Path, known: Collection[str]) -> Iterator[Problem]:
     """Warn of later texts on the count (T889, T857), of rows that were coloured (T279, T882) and of a file that is now
-    called discarded (T877). Of files that are `known` something was said already."""
+    called discarded (T877) or was taken away (T698). Of files that are `known` something was said already."""
     election = cache(lambda: as_counted(record, folder))
     with suppress(Problems, OSError):  # the record may have travelled alone
         counted = (folder / OUT / FILE).stat()
@@ -48,6 +49,17 @@ def later_signs(record: Mapping[str, Any], folder: Path, known: Collection[str])
                 new = [one for one in own if (one.code, str(one.found)) not in said]
                 said |= {(one.code, str(one.found)) for one in new}
                 yield from new
+        yield from (one for one in _taken_away(record, folder) if one.place not in known)
+
+
+def _taken_away(record: Mapping[str, Any], folder: Path) -> Iterator[Problem]:
+    """Warn of ballot files that went while others stayed: so a pile that was there twice is put right. Those of
+    counting places may never have been here."""
+    files = {file["path"]: file["sha256"] for file in record["inputs"] if file["role"] == "ballots"}
+    gone = [name for name in files if not (folder / name).is_file() and not _now(folder / name, files[name])]
+    if len(gone) < len(files) and not any((folder / OUT).glob("*.partial.json")):
+        found, remedy = say("计票以后移走或删去了，结果里仍有它的票"), say("不该计的，重新计票；该计的，放回原处")
+        yield from (warning("T698", name, found, remedy) for name in gone)
 
 
 def _said_of(file: Mapping[str, Any], path: Path, election: Election) -> Sequence[Problem]:

@@ -11,6 +11,9 @@
 <p>{{ sentence }}</p>
 {% endfor %}
 {% endfor %}
+{% for contest in paper.contests if contest.id in reduced %}
+<p>{{ contest.office }}{{ _("：") }}{{ reduced[contest.id] }}</p>
+{% endfor %}
 <p role="section">{{ _("三、选举结果") }}</p>
 {% for body in paper.complete_before if body.first %}{{ upward.elected(body.office, body) }}{% endfor %}
 {% for contest in paper.contests %}{{ upward.elected(contest.office, contest) }}{{ common.withdrawn(contest) }}{% endfor %}

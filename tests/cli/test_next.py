@@ -365,3 +365,21 @@ def test_the_notice_after_a_revote_names_everybody_elected_to_either_committee(t
             assert name in discipline
         assert "丙惊蛰" not in text
     assert tally("verify", "--election", revote).status == 0
+
+
+def test_the_report_upward_says_that_seats_were_reduced(tmp_path: Path) -> None:
+    folder = counted(tmp_path, X48)
+    with (folder / "election.toml").open("a", encoding="utf-8") as file:
+        file.write('reduce_seats = { to = 6, by = "presidium" }\n')
+    tally("count", "ballots.xlsx", cwd=folder)
+    tally("report", "--only", "D15", "--format", "txt", cwd=folder)
+    assert "少于应选7名；经主席团决定，名额减为6名" in next(folder.glob("out/D15*报告.txt")).read_text("utf-8-sig")
+
+
+def test_folders_prepared_before_are_said_to_serve_or_not(tmp_path: Path) -> None:
+    folder = counted(tmp_path, X48)
+    tally("next", cwd=folder)
+    assert "已经照这次计票准备过" in tally("next", cwd=folder).err
+    vote(folder, {"党委委员": dict(zip(NAMES, (*X48[:-1], 61), strict=True))}, 148, void=1)
+    again = tally("next", cwd=folder)
+    assert (again.status, "是照另一次计票准备的" in again.err, "共1处错误" in again.err) == (1, True, True)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from pathlib import Path
 
 from tally.documents.next_folder import next_folders
@@ -10,9 +10,9 @@ from tally.documents.reservation_words import before_the_next_vote
 from tally.documents.scaffold import write_scaffold
 from tally.domain.frozen import frozen
 from tally.domain.kinds import Stage
-from tally.domain.message import Translate
-from tally.domain.problem import Problem, errors_among, refuse
-from tally.folder.election import read_election
+from tally.domain.message import Translate, say
+from tally.domain.problem import Problem, error, errors_among, refuse
+from tally.folder.election import FILE, read_election
 from tally.folder.previous import read_previous
 from tally.records import journal
 from tally.records.after_the_count import ballots_changed
@@ -57,6 +57,7 @@ def prepare_votes(
     refuse(errors_among(unconfirmed))
     directory = out or read.folder / "next"
     files = next_folders(read, previous, record, following, directory, translate)
+    refuse(_prepared_before(directory, following, content["check_code"]))
     written = write_scaffold(directory, files)
     remarks = [*ballots_changed(content, read.folder), *unconfirmed, *([waiting] if waiting else [])]
     if following and not (record.parent / SEAL).exists():  # a sealed journal stays; the new elections name their record
@@ -66,3 +67,14 @@ def prepare_votes(
         unwritten = journal.append(record.parent, [journal.Act("prepared", {}, details)])
         remarks += [unwritten] if unwritten else []
     return Prepared(following, directory, written, remarks, content["check_code"])
+
+
+def _prepared_before(directory: Path, following: Sequence[NextElection], check_code: str) -> Iterator[Problem]:
+    """Refuse to write over the folders of an earlier call (T650), and say whether they still serve."""
+    for settings in (path for one in following if (path := directory / one.folder / FILE).is_file()):
+        if check_code.encode() in settings.read_bytes():
+            found, remedy = say("已经照这次计票准备过，没有覆盖"), say("接着用它；要重新准备的，先把这个目录移走")
+        else:
+            found = say("是照另一次计票准备的，没有覆盖")
+            remedy = say("里面还没有投过票的，把这个目录移走，再运行 tally next；投过票的，用 --out 换一个目录")
+        yield error("T650", str(settings.parent), found, remedy)

@@ -42,7 +42,7 @@ def exported(
     paths = ballot_files(record, election.parent, beside)
     if "ballots" in formats:
         files.append((NAMES["ballots"], understood.as_csv(read, understood.piles_as_read(read, paths), shuffle)))
-    piles = understood.piles_as_counted(read, paths)
+    piles = understood.piles_as_counted(read, paths) if {"sp1500-103", "proof"} & {*formats} else {}
     if "sp1500-103" in formats:
         files.append(
             (NAMES["sp1500-103"], cast_vote_records.as_json(read, record, understood.single_ballots(piles), shuffle))

@@ -64,6 +64,11 @@ def write_proof(election: Election, record: Mapping[str, Any], folder: Path) -> 
     return folder / FILE
 
 
+def is_as_written(election: Election, record: Mapping[str, Any], folder: Path) -> bool:
+    """Whether the workbook beside a record has the very bytes that the program writes; raises as `write_proof`."""
+    return (folder / FILE).is_file() and (folder / FILE).read_bytes() == _proof_of(election, record, folder)
+
+
 def changed_cells(election: Election, record: Mapping[str, Any], folder: Path) -> list[str]:
     """Return which cells of the workbook beside a record are not as the program writes them; none when it was merely
     opened and saved again. Raises `Problems` as `write_proof` does.

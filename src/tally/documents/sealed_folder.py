@@ -14,7 +14,7 @@ from typing import Any
 
 from tally.documents.own_templates import FOLDER as TEMPLATES
 from tally.documents.proof import FILE as PROOF
-from tally.documents.proof import SUMMARY, changed_cells, is_filtered, merely_added_to, other_looks
+from tally.documents.proof import SUMMARY, changed_cells, is_as_written, is_filtered, merely_added_to, other_looks
 from tally.documents.reprint import code_of
 from tally.documents.sealed_earlier import SEALING, SEALING_FORMATS
 from tally.domain.installed import edition
@@ -109,7 +109,9 @@ def script_findings(folder: Path) -> list[Problem]:
 def _proof_as_sealed(record: Record, folder: Path, election: Path) -> Iterator[Problem]:
     """Hold the sealed proof workbook against the record (T693): a manifest can be made to fit any file."""
     with suppress(Problems):  # of ballots that cannot be read, that is said
-        if (by := as_sealed(folder / PROOF)) and (cells := changed_cells(read_election(election), record, folder)):
+        if not (by := as_sealed(folder / PROOF)) or is_as_written(read := read_election(election), record, folder):
+            return
+        if cells := changed_cells(read, record, folder):
             found = say(
                 "与封存清单相符，却有{count}处与这个程序按记录做出的不同：{cells}",
                 count=len(cells),
@@ -117,7 +119,7 @@ def _proof_as_sealed(record: Record, folder: Path, election: Path) -> Iterator[P
             )
             remedy = say("封存时用的是别的版本，或封存清单是手工做的；这几处以签了字的公布单（D22）和原票为准")
             yield (error if by == edition() else warning)("T693", f"{folder.name}/{PROOF}", found, remedy)
-        elif by and misleads(looks := other_looks(read_election(election), record, folder)):
+        elif misleads(looks := other_looks(read, record, folder)):
             found = but_for(say("与封存清单相符，格里的字也与记录相符"), looks)
             yield (error if by == edition() else warning)("T854", f"{folder.name}/{PROOF}", found, SEE_SIGNED)
 

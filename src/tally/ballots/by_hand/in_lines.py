@@ -38,7 +38,11 @@ _FIGURE = regex(r"\d{1,9}(\.\d+)?[票%]?")
 def beside_names(grid: Grid, contest: Contest) -> Iterator[Found]:
     """Yield the columns beside a list of the candidates; where it stands once for each team, those of every list."""
     rows, lists = _at_the_ends(grid.rows), list[tuple[int, ...]]()
+    first = {who.key for who in contest.candidates[:1]}
     for column in _at_the_ends(grid.columns):
+        held = (bare_key(grid.texts[code][:LONGEST_NAME]) for code in {*grid.codes[column, rows].tolist()})
+        if not lists and first.isdisjoint(held):  # so are all columns of marks
+            continue
         texts = [grid.text(row, column) for row in rows]
         keys = [bare_key(text[:LONGEST_NAME]) for text in texts]
         if listed := _lists_among(keys, contest):

@@ -20,6 +20,7 @@ from tally.domain.ballot import Marks, VoidReason
 from tally.domain.count import AnyPile, Count, Summed, Tallied
 from tally.domain.election import Contest, Election
 from tally.domain.frozen import frozen
+from tally.domain.legend import Mark
 from tally.domain.message import say
 from tally.domain.outcome import TO_CONFIRM, Outcome, Ranked, Status
 from tally.domain.problem import Problem, error, place, refuse, warning
@@ -212,7 +213,10 @@ def _contest_result(
     standings = ranked_people(election, contest, total)
     outcome = with_plenary(_reduced(decide(standings, places, need), contest), election, contest)
     problems += [*_elected_write_ins(election, contest, total, outcome), *_elected_though_withdrawn(contest, outcome)]
-    problems += [*_reduction_problems(book, election, contest, outcome), *_none_written_in_counts(contest, total)]
+    problems += [
+        *_reduction_problems(book, election, contest, outcome),
+        *_none_written_in_counts(election, contest, total),
+    ]
     problems += _many_overvotes(contest, total)
     problems += exchange_problems(contest, [(pile.name, pile.count) for pile in piles])
     changes = total.doubt
@@ -282,7 +286,7 @@ def _elected_write_ins(election: Election, contest: Contest, total: Count, outco
     ]
 
 
-def _none_written_in_counts(contest: Contest, total: Count) -> list[Problem]:
+def _none_written_in_counts(election: Election, contest: Contest, total: Count) -> list[Problem]:
     """Say whose names are written in where not one of them counts on any ballot (w2, w4), nor may after a ruling: the
     signs beside them may not have been typed (T683)."""
     printed = {candidate.key for candidate in contest.candidates}
@@ -291,6 +295,11 @@ def _none_written_in_counts(contest: Contest, total: Count) -> list[Problem]:
         return []
     found = say("{office}另选他人写有{names}，没有一票计入", office=contest.office, names=tuple(names))
     remedy = say("对照选票：姓名旁画有符号的，补录符号；没有画的、没有反对候选人的、写在无效票上的，本来不计")
+    if election.method.legend.empty is Mark.APPROVE and election.method.writein_unmarked == "abstain":
+        remedy = say(
+            "赞成候选人不画符号，只写姓名的另选他人却按弃权计：核对 writein_unmarked 是不是照大会通过的选举办法抄的；"
+            "没有反对候选人的、写在无效票上的，本来不计"
+        )
     return [warning("T683", place("election.toml", contest.id), found, remedy, "w4")]
 
 

@@ -19,6 +19,7 @@ from tally.ballots.ballot_numbers import plain_numbers
 from tally.ballots.by_hand.cover_figures import OnCover
 from tally.ballots.by_hand.figures import Noted
 from tally.ballots.columnar.column_file import read_block, read_head
+from tally.ballots.diagnosis.other_paper import traced_to_the_name
 from tally.ballots.notes.unused_text import Unused
 from tally.ballots.rulings.rulings_file import rulings_beside
 from tally.ballots.team_column import by_team
@@ -142,7 +143,7 @@ def _count(election: Election, piece: Piece, skip: frozenset[str], rulings: Sequ
         rulings = (*rulings, *rulings_beside(election, beside))
     agreed = any(table.sheet.strip() == AGREEMENT for table in beside)  # to be held against what it says
     keep = piece.keep or agreed or sum(pile.ballots for pile in read.piles) <= piece.room
-    problems = list(read.problems)
+    problems = traced_to_the_name(piece.shown, read.problems)
     grids = iter(read.grids)
     piles = []
     for pile in read.piles:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
 from tally.ballots.ballot_numbers import in_short
@@ -49,7 +49,7 @@ def rulings_followed(record: Mapping[str, Any], translate: Translate) -> list[st
     alike: dict[object, list[Mapping[str, Any]]] = {}
     for one in rulings:
         alike.setdefault(tuple(one.get(key) for key in _OF_A_RULING), []).append(one)
-    head = say("已照{count}条裁定计：票号{numbers}", count=len(rulings), numbers=_numbers(rulings))
+    head = say("已照{count}条裁定计：票号{numbers}", count=len(rulings), numbers=_of_all_piles(rulings))
     lines = [ruling_words({**some[0], "ballot": _numbers(some)}) for some in alike.values()]
     if len(lines) > _RULINGS:
         lines[_RULINGS:] = [say("……另有{count}条，列在公布单上", count=sum(map(len, [*alike.values()][_RULINGS:])))]
@@ -58,6 +58,13 @@ def rulings_followed(record: Mapping[str, Any], translate: Translate) -> list[st
 
 def _numbers(rulings: Iterable[Mapping[str, Any]]) -> str:
     return in_short([*dict.fromkeys(str(one["ballot"]) for one in rulings)])
+
+
+def _of_all_piles(rulings: Sequence[Mapping[str, Any]]) -> str:
+    """Piles that are numbered each by itself may all have a ballot 11."""
+    files = dict.fromkeys(one.get("file", "") for one in rulings)
+    numbers = ((file, _numbers(one for one in rulings if one.get("file", "") == file)) for file in files)
+    return "；".join(f"{own}（{file}）" if file and len(files) > 1 else own for file, own in numbers)
 
 
 def to_check(record: Mapping[str, Any], to_look_at: Iterable[Message] = ()) -> list[Message]:

@@ -72,13 +72,15 @@ def copied_files(election: Election, first: Entry, second: Entry, converted: Con
 def of_one_origin(folder: Path, first: Iterable[str], second: Iterable[str]) -> Iterator[Message]:
     """Ask about two entries that were once one workbook, and do not name two typists. A form that was copied before
     anybody typed looks just like an entry that was copied afterwards: only people know which."""
-    origins = {created(folder / path): path for path in first}
+    made = {path: created(folder / path) for path in first}
     for path in second:
-        if path in origins.values():
+        if path in made:
             yield say("两份录入都在 {file} 里。两人各录一遍的，不用改；录完以后复制的，不算双人录入。", file=path)
             return
-        if (when := created(folder / path)) and (other := origins.get(when, path)) != path:
-            ours = when.startswith(_BY_A_PROGRAM) and COVER not in open_workbook(folder / path, path).sheet_names
+        when = created(folder / path)
+        alike = sorted((one for one in made if made[one] == when), key=lambda one: _team(one) != _team(path))
+        for other in alike[:1] if when else ():
+            ours = str(when).startswith(_BY_A_PROGRAM) and COVER not in open_workbook(folder / path, path).sheet_names
             if not ours and not all(_typist(folder / one) for one in (path, other)):
                 yield say(
                     "{second} 与 {first} 出自同一个工作簿，又没有写两位录入人。"
@@ -102,13 +104,14 @@ def _one_typist(election: Election, first: Entry, second: Entry) -> Iterator[Pro
     mine = {file.path: _typist(election.folder / file.path) for file in first.files if any(theirs.values())}
     alone = len({*mine.values(), *theirs.values()}) == 1
     for path, name in theirs.items() if mine.keys().isdisjoint(theirs) else ():
-        team = teams_named(path) or Path(path).stem
-        if name and (
-            alone or any(who == name and (teams_named(one) or Path(one).stem) == team for one, who in mine.items())
-        ):
+        if name and (alone or any(who == name and _team(one) == _team(path) for one, who in mine.items())):
             found = say("两份录入的封面上，录入人都是{name}：像是另存的，按单人录入计", name=name)
             yield warning("T359", path, found, say("{remedy}；确是两个人录的，改正封面", remedy=_REMEDY))
             return
+
+
+def _team(path: str) -> object:
+    return teams_named(path) or Path(path).stem
 
 
 def _typist(path: Path) -> str:
@@ -170,7 +173,10 @@ def _saved_again(election: Election, first: Entry, second: Entry) -> list[Proble
         if other is None or not (len(slips) >= FEWEST or mistyped or _COPY.search(Path(path).name)):
             continue
         when, then = created(election.folder / path), created(election.folder / other)
-        noted = any(column == REMARK_HEADING for *_, column, _ in slips)
+        noted = {text for *_, column, text in slips if column == REMARK_HEADING}
+        plain = len(noted) < FEWEST and all(column == REMARK_HEADING for *_, column, _ in slips)
+        if plain and not _COPY.search(Path(path).name) and _are_two_typists(election.folder, path, other):
+            continue  # one and the same ballots make both write 另选他人
         if when and when == then:
             found = say("创建时间、备注和误录都与第一份录入 {first} 相同，像是由它另存的，按单人录入计", first=other)
             remedy = say("{remedy}；确是两个人录的，把第二份的各行粘贴到新建的工作簿里", remedy=_REMEDY)
@@ -180,6 +186,10 @@ def _saved_again(election: Election, first: Entry, second: Entry) -> list[Proble
             remedy = say("{remedy}；确是两个人录的，各存成一个新建的 .xlsx", remedy=_REMEDY)
             problems.append(warning("T359", path, found, remedy))
     return problems
+
+
+def _are_two_typists(folder: Path, *files: str) -> bool:
+    return len({_typist(folder / file) for file in files} - {""}) == len(files)
 
 
 def _slips(election: Election, entry: Entry) -> dict[str, Slips]:

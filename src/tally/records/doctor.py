@@ -14,12 +14,14 @@ from importlib.util import find_spec
 from pathlib import Path
 from typing import Any
 
+from tally.domain.command_line import argument
 from tally.domain.election import Election, InputFile
 from tally.domain.frozen import frozen
 from tally.domain.installed import installing
 from tally.domain.message import NOTHING, Message, say
 from tally.domain.placeholders import unfilled
 from tally.domain.problem import Problem, Problems, error, errors_among, warning
+from tally.folder.roster import ROSTER
 from tally.records import journal
 from tally.records.atomic import SEAL
 from tally.records.noted_count import hashes
@@ -115,7 +117,8 @@ def _day(election: Election, today: date) -> Iterator[Check]:
 
 def _roster(election: Election) -> Check:
     if election.roster is None:
-        return Check(say("名册"), None, say("没有 roster.xlsx：另选他人的资格要由人核对"))
+        lacks = say("roster.xlsx 里还没有人") if (election.folder / ROSTER).exists() else say("没有 roster.xlsx")
+        return Check(say("名册"), None, say("{lacks}：另选他人的资格要由人核对", lacks=lacks))
     return Check(say("名册"), True, say("{count}人", count=len(election.people or ())))
 
 
@@ -143,6 +146,10 @@ def _rehearsal(election: Election) -> Check:
             if wanted.items() <= dict(line.get("inputs") or {}).items():
                 where, when = file.parent.parent.name, str(line.get("time", ""))[:16]
                 return Check(say("演练"), True, say("{when} 演练相符（{where}）", when=when, where=where))
+    for entry in sorted(election.folder.glob("*/deck.html"))[:1]:
+        folder = argument(entry.parent.name)
+        step = say("还没有核对相符：tally rehearse --check {folder}/entry.xlsx --election {folder}", folder=folder)
+        return Check(say("演练"), False, step)
     return Check(say("演练"), False, say("还没有做过：tally rehearse --out 演练"))
 
 

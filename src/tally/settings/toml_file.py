@@ -16,6 +16,7 @@ from tally.domain.regex import regex
 if TYPE_CHECKING:
     from tally.settings.mistyped import Slip
 
+_OF_AN_OFFICE = (".xlsx", ".xlsm", ".xlsb", ".xls", ".et", ".ods", ".docx", ".doc", ".wps")
 NOT_TEXT = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0", b"{\\rtf")
 """How files begin that a word processor saved."""
 _KEPT_ASIDE = ("~", ".bak", ".old", ".orig", ".swp")
@@ -110,6 +111,12 @@ def _tables(text: str) -> dict[str, Any] | None:
 
 def decoded(content: bytes, file: str) -> tuple[str, list[Problem]]:
     """Return the text of a file, with a warning (T129) when it is not UTF-8; Notepad has others to choose from."""
+    if content.startswith(NOT_TEXT) and Path(file).suffix.lower() in _OF_AN_OFFICE:  # saved over, it would be lost
+        found, remedy = (
+            say("这里要的是设置文件（.toml），不是表格或文档"),
+            say("写明设置文件或它所在的文件夹；--help 里有例子"),
+        )
+        raise Problems([error("T102", file, found, remedy)])
     if content.startswith(NOT_TEXT):
         found = say("这是 Word、WPS 或写字板的文件，不是纯文本")
         raise Problems([error("T102", file, found, say("把内容复制到记事本，另存为 {file}，编码选 UTF-8", file=file))])

@@ -210,6 +210,10 @@ def _value(part: ast.expr, functions: Mapping[str, Callable[..., Value]]) -> Val
     match part:
         case ast.Constant(value):
             return value
+        case ast.Call(ast.Name("IF"), [test, then, otherwise]):
+            if not isinstance(holds := _value(test, functions), tuple):  # the other way is not worked out, and may fail
+                return _value(then if holds else otherwise, functions)
+            return functions["IF"](holds, _value(then, functions), _value(otherwise, functions))
         case ast.Call(ast.Name(name), arguments):
             return functions[name](*(_value(one, functions) for one in arguments))
         case ast.BinOp(left, sign, right):

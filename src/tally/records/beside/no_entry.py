@@ -7,6 +7,7 @@ from contextlib import suppress
 from itertools import chain
 from pathlib import Path
 
+from tally.ballots.diagnosis.other_paper import OF_THE_MEETING
 from tally.ballots.files.versions import UNDERSTOOD
 from tally.domain.problem import Problems
 from tally.domain.regex import regex
@@ -17,10 +18,7 @@ _OWN = ("抽样核对：", "contest,part,name,", UNDERSTOOD)
 _PROOF = ("本表算得", "记录", "与记录")
 _OF_PEOPLE = regex("签[到名字]|分工|任务|职责|工作|金额|补[贴助]|电话|应到|人数|主持|[年党]龄|[政联]审|(联系|介绍)人")
 _OF_VOTES = regex("票(?![人员])|赞成|同意")
-_OF_THE_MEETING, _BEFOREHAND = (
-    regex("[签报]到|座[次位]|值班|分工|住宿|就餐|[政联]审|审查|考察"),
-    regex("票样|样[票张式]|[议日]程"),
-)  # in a name
+_BEFOREHAND = regex("票样|样[票张式]|[议日]程")  # in a name
 _HEADED = 3  # rows
 
 
@@ -51,7 +49,7 @@ def is_no_entry(path: Path, *, refused: bool) -> bool:
             return True
         if refused and (all(map(_lists_people, tables)) or _BEFOREHAND.search(path.stem)):
             return True
-        if _OF_THE_MEETING.search(path.stem) and not any(map(_OF_VOTES.search, chain(*map(_headings, tables)))):
+        if OF_THE_MEETING.search(path.stem) and not any(map(_OF_VOTES.search, chain(*map(_headings, tables)))):
             return True
         if refused and path.suffix.lower() == ".txt":
             widths = [sum(map(bool, row)) for row in tables[0] if any(row)]

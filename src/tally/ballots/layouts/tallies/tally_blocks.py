@@ -78,6 +78,20 @@ class Block:
         first, last = self.across or (-1, -1)
         return texts[first : last + 1] if first == self.columns["person"] else texts
 
+    def by_itself(self, grid: Grid) -> Grid | None:
+        """Return the sheet without the teams beside this one; None where they share their column of people."""
+        if self.across is None:
+            return grid
+        (first, last), rows = self.across, slice(self.row, self.end)
+        if first != self.columns["person"]:
+            return None
+        codes = np.zeros(grid.codes.shape, dtype=grid.codes.dtype)
+        codes[first : last + 1, rows] = grid.codes[first : last + 1, rows]
+        for row in range(self.row, self.end) if first else ():  # under 序号
+            if WRITE_INS.fullmatch(folded(grid.text(row, first - 1))):
+                codes[first - 1, row] = grid.codes[first - 1, row]
+        return replace(grid, codes=codes)
+
 
 def figure_of(heading: str) -> str:
     """Return what a heading announces over figures, where it may speak of their number: 赞成票数, 得票数."""

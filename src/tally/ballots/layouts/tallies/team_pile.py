@@ -83,13 +83,13 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
     written: dict[str, int] = {}
     spellings: dict[str, str] = {}
     keys, notes = keys_of(contest), set[tuple[str, str]]()
-    inside_write_ins = False
+    inside_write_ins, alone = False, block.by_itself(grid)
     announced: tuple[int, dict[str, int], list[Problem]] | None = None
     for row in rows.tolist():
         text = called(grid, block, row)
         opens = WRITE_INS.fullmatch(folded(text)) is not None
         problems += counted_all_the_same(grid.place(row, block.columns["person"]), text) if opens else ()
-        if (inside_write_ins or opens) and (table := _table_of_write_ins(grid, block, row)):
+        if (inside_write_ins or opens) and alone and (table := _table_of_write_ins(alone, block, row)):
             unread_so_far = {*table.values()} - {*columns.values()}
             problems += suspicious(
                 replace(grid, colours={}, merged=(), hidden_rows=frozenset()), rows[rows > row], unread_so_far
@@ -151,7 +151,7 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
                 again = say("“{name}”在另选他人里有两行，票数已加在一起", name=text)
                 remedy = say("对照签了字的计票单，改正抄错的数")
                 problems.append(warning("T885", grid.place(row, columns["person"]), again, remedy))
-            problems += () if block.across else _more_figures(grid, head, row, columns, numbers, totals.get("valid", 0))
+            problems += _more_figures(alone, head, row, columns, numbers, totals.get("valid", 0)) if alone else ()
             written[key] = written.get(key, 0) + numbers.get("approve", 0)
             places[key, f"approve {row}" if key in spellings else "approve"] = grid.place(row, columns["approve"])
             spellings[key] = other.written
@@ -189,8 +189,7 @@ def _table_of_write_ins(grid: Grid, block: Block, row: int) -> dict[str, int]:
     headings, person = grid.row_texts(row), block.columns["person"]
     votes, label = votes_column(headings), write_in_label(headings, person)
     if (
-        block.across
-        or not votes
+        not votes
         or any(text[:1].isdecimal() for text in headings[:votes])
         or grid.text(row, votes + 1).removesuffix("票").isdecimal()
     ):
@@ -214,6 +213,10 @@ def _more_figures(
         void = (at for at, text in enumerate(grid.row_texts(head)) if "无效" in text or "废" in text)
         odd = sum(figures) not in (0, votes, 2 * votes) or any(grid.text(row, at).strip(" 0") for at in void)
     texts = ["", *map(str.strip, grid.row_texts(row)), ""]
+    if not grid.text(row, columns["approve"]).strip():  # under 性别 or 不赞成, a figure is the votes all the same
+        right = (text.removesuffix("票") for text in texts[columns["person"] + 2 :])
+        figures = [int(text) for text in right if text.isdecimal() and len(text) < 7]
+        odd |= any(figures)
     for at, (before, text, behind) in enumerate(zip(texts, texts[1:], texts[2:], strict=False)):
         noted = at > max(columns.values()) and grid.text(head, at).strip() in ("", "备注") and "oppose" in columns
         alone = not grid.text(head + 1, at).strip()  # the candidates have a sum or a rank there, too

@@ -1,0 +1,70 @@
+"""Tally sheets side by side, each with its own table of those written in: their votes count, or that is said."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Sequence
+from itertools import product, zip_longest
+from pathlib import Path
+
+import pytest
+
+from building import NAMES, a_folder, a_workbook
+from running import tally
+
+pytestmark = pytest.mark.long
+
+Rows = list[list[object]]
+HEADINGS = (
+    "姓名 赞成 不赞成 弃权",
+    "姓名 性别 赞成 不赞成 弃权",
+    "姓名 不赞成 赞成 弃权",
+    "序号 姓名 单位 赞成 不赞成 弃权",
+)
+LISTS = {
+    "two columns": "另选他人 得票|钱夏至 {}",
+    "a title": "另选他人|姓名 得票|钱夏至 {}",
+    "numbered": "序号 另选他人 得票|1 钱夏至 {}",
+    "with a unit": "另选他人 单位 票数|钱夏至 东村 {}",
+    "no heading": "另选他人|钱夏至 {}",
+    "one line": "另选他人 钱夏至 {}",
+}
+
+
+def a_team(name: str, approvals: Sequence[int], headings: str, listed: str, *, numbers_first: bool) -> Rows:
+    *approvals, written_in = approvals
+    people = (
+        {"序号": at, "姓名": who, "性别": "男", "单位": "东村", "赞成": votes, "不赞成": 20 - votes, "弃权": 0}
+        for at, (who, votes) in enumerate(zip(NAMES, approvals, strict=True), 1)
+    )
+    table: Rows = [[*headings.split()], *([one[key] for key in headings.split()] for one in people)]
+    table += [[*line.split()] for line in listed.format(written_in).split("|")] if written_in else []
+    numbers: Rows = [["领回", 20], ["有效", 20], ["无效", 0]]
+    return [[name], *numbers, *table] if numbers_first else [[name], *table, *numbers]
+
+
+def counted(folder: Path, headings: str, listed: str, first: int, gap: int, *, numbers_first: bool) -> object:
+    """Return the votes of the one written in; "said" where they are warned of or refused."""
+    teams = (("第一组", (19, 17, 8, 2, first)), ("第二组", (18, 16, 7, 3, 12)))
+    left, right = (a_team(*team, headings, listed, numbers_first=numbers_first) for team in teams)
+    width = len(headings.split()) + gap
+    rows = [[*one, *[None] * (width - len(one)), *other] for one, other in zip_longest(left, right, fillvalue=())]
+    a_workbook(a_folder(folder, present=40) / "票.xlsx", {"党委委员": rows})
+    run = tally("count", "票.xlsx", "--json", cwd=folder)
+    if run.status == 1 or "T887" in run.err:
+        return "said"
+    return sum(one["approve"] for one in json.loads(run.out)["contests"][0]["write_ins"])
+
+
+@pytest.mark.parametrize("listed", LISTS)
+@pytest.mark.parametrize("headings", HEADINGS)
+def test_no_vote_is_lost_in_silence(headings: str, listed: str, tmp_path: Path) -> None:
+    for at, (first, gap, numbers_first) in enumerate(product((0, 11), (0, 1), (False, True))):
+        got = counted(tmp_path / str(at), headings, LISTS[listed], first, gap, numbers_first=numbers_first)
+        assert got in (first + 12, "said"), (first, gap, numbers_first)
+
+
+@pytest.mark.parametrize("listed", ["two columns", "a title", "with a unit"])
+@pytest.mark.parametrize("headings", HEADINGS[:3])
+def test_a_table_with_its_own_heading_is_read(headings: str, listed: str, tmp_path: Path) -> None:
+    assert counted(tmp_path, headings, LISTS[listed], 11, 1, numbers_first=True) == 23

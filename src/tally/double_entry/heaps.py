@@ -27,14 +27,14 @@ def marked(row: Typed) -> Content:
 def by_heaps(a: Sequence[Typed], b: Sequence[Typed]) -> list[Rows]:
     """Pair what holds the same wherever it lies in its pile, and what is left by likeness; in the order of `a`."""
     pairs: list[Rows] = []
-    for mine, theirs in _pile_by_pile(a, b):
+    for mine, theirs in pile_by_pile(a, b):
         alike = abs(len(mine) - len(theirs)) <= 1 or all(row.times == 1 for row in (*mine, *theirs))
         pairs += _with_their_nearest([*(_row_for_row if alike else _ballot_for_ballot)(mine, theirs)])
     places = {(id(row.batch), row.at): at for at, row in enumerate(a)}
     return sorted(pairs, key=lambda pair: places[id(row.batch), row.at] if (row := pair[0]) else len(a))
 
 
-def _pile_by_pile(a: Sequence[Typed], b: Sequence[Typed]) -> list[tuple[Sequence[Typed], Sequence[Typed]]]:
+def pile_by_pile(a: Sequence[Typed], b: Sequence[Typed]) -> list[tuple[Sequence[Typed], Sequence[Typed]]]:
     """Return the piles side by side, or all as one where the typists have not divided the ballots alike."""
     mine, theirs = _piles(a), _piles(b)
     sizes = (sorted(sum(row.times for row in pile) for pile in side) for side in (mine, theirs))

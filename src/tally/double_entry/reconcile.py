@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
-from itertools import count
+from itertools import chain, count
 
 from tally.ballots.ballot_columns import REMARK_HEADING
 from tally.domain.election import Contest
@@ -18,7 +18,7 @@ from tally.double_entry.alignment import GAP, Pair
 from tally.double_entry.difference import Difference, Found
 from tally.double_entry.entry import Entry, Typed, compared_columns
 from tally.double_entry.handling import other_orders
-from tally.double_entry.heaps import by_heaps, marked
+from tally.double_entry.heaps import Rows, by_heaps, marked, pile_by_pile
 from tally.double_entry.pairing import Pairing, apart, by_content, by_number, by_page, by_position
 from tally.double_entry.plan import IN_ORDER, Plan
 
@@ -59,6 +59,7 @@ def matched_ballots(contest: Contest, first: Entry, second: Entry) -> Matched:
             plans += (one for one in (*handled, *_sorted_back(plain, price)) if one.is_close)
         if not any(one.keeps_the_order for one in plans):
             plans += _as_heaps(plain)
+        plans += _partly_as_heaps(plain)
     best = min(plans, key=lambda one: one.supposed)
     return Matched(contest, best.rows, tuple(best.differences), tuple(_remarks(contest, best.rows)), best.by)
 
@@ -73,13 +74,34 @@ def _sorted_back(plain: Plan, most: int) -> Iterator[Plan]:
 def _as_heaps(plain: Plan) -> Iterator[Plan]:
     """Yield the pairing that knows no order: for ballots without 票号, and for those that were sorted out (张数), where
     each typist takes the heaps as they come and numbers the rows."""
-    heaped = any(row.times > 1 for row in (*plain.a, *plain.b))
-    unlike = sum(not (one and other) or marked(one) != marked(other) for one, other in plain.rows)
-    if 4 * unlike > len(plain.a) if heaped else not plain.numbered:
-        rows, i, j = by_heaps(plain.a, plain.b), count(), count()
-        a, b = ([row for pair in rows if (row := pair[side])] for side in (0, 1))
-        pairs = [(next(i) if one else None, next(j) if other else None) for one, other in rows]
-        yield replace(plain, a=a, b=b, pairs=pairs, by=Pairing.HEAPS)
+    if _is_sorted_out(plain) if _is_heaped(plain) else not plain.numbered:
+        yield _of_heaps(plain, by_heaps(plain.a, plain.b))
+
+
+def _partly_as_heaps(plain: Plan) -> Iterator[Plan]:
+    """Yield the pairing for entries in which only some teams' piles were sorted out; the others keep their order."""
+    pair = by_number if plain.numbered else by_position
+    both = pile_by_pile(plain.a, plain.b) if _is_heaped(plain) else ()
+    piles = [replace(plain, a=a, b=b, pairs=pair(a, b)) for a, b in both]
+    sorted_out = [_is_heaped(pile) and _is_sorted_out(pile) for pile in piles]
+    if any(sorted_out) and not all(sorted_out):
+        rows = (by_heaps(one.a, one.b) if heaps else one.rows for one, heaps in zip(piles, sorted_out, strict=True))
+        yield _of_heaps(plain, [*chain(*rows)])
+
+
+def _is_heaped(plan: Plan) -> bool:
+    return any(row.times > 1 for row in (*plan.a, *plan.b))
+
+
+def _is_sorted_out(plan: Plan) -> bool:
+    return 4 * sum(not (one and other) or marked(one) != marked(other) for one, other in plan.rows) > len(plan.a)
+
+
+def _of_heaps(plain: Plan, rows: Sequence[Rows]) -> Plan:
+    i, j = count(), count()
+    a, b = ([row for pair in rows if (row := pair[side])] for side in (0, 1))
+    pairs = [(next(i) if one else None, next(j) if other else None) for one, other in rows]
+    return replace(plain, a=a, b=b, pairs=pairs, by=Pairing.HEAPS)
 
 
 def _handled(a: Sequence[Typed], b: Sequence[Typed]) -> Iterator[tuple[Pair, ...]]:

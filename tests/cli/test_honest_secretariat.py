@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import shutil
+from collections import Counter
 from pathlib import Path
+from random import Random
 
 import pytest
 from openpyxl import load_workbook
@@ -89,3 +91,30 @@ def test_bare_names_where_no_sign_approves(tmp_path: Path) -> None:
     a_workbook(a_folder(tmp_path) / "票.xlsx", {"党委委员": [*rows, (10, "", "", "×", "×", "钱夏至")]})
     edit_settings(tmp_path, ('"L1"', '"L3"'))
     assert "核对 writein_unmarked" in tally("count", "票.xlsx", cwd=tmp_path).err
+
+
+@pytest.mark.parametrize("slip", [False, True])
+def test_one_team_of_one_typist_has_heaps(slip: bool, tmp_path: Path) -> None:
+    first = Random(1).sample(["○○○×"] * 5 + ["○○×○"] * 4 + ["○×○○"] * 3, 12)
+    second = [(at, *Random(at).sample("○○○×", 4)) for at in range(13, 53)]
+    head, heaps = ("票号", *NAMES), [(at, *marks, times) for at, (marks, times) in enumerate(Counter(first).items(), 1)]
+    for typist in "甲乙":
+        (tmp_path / typist).mkdir()
+    a_workbook(a_folder(tmp_path, present=52) / "甲/一组.xlsx", {"党委委员": [(*head, "张数"), *heaps]})
+    a_workbook(tmp_path / "甲/二组.xlsx", {"党委委员": [head, *second]})
+    a_workbook(tmp_path / "乙/一组.xlsx", {"党委委员": [head, *((at, *marks) for at, marks in enumerate(first, 1))]})
+    second[20] = (33, *"××××") if slip else second[20]
+    a_workbook(tmp_path / "乙/二组.xlsx", {"党委委员": [(*head, "备注"), *second]})
+    run = tally("count", "甲", "--second", "乙", cwd=tmp_path)
+    assert ("共6处错误" in run.err, "票号33" in run.err, "双人录入核对一致" in run.out) == (slip, slip, not slip), (
+        run.err
+    )
+
+
+@pytest.mark.parametrize(
+    ("last", "said"), [(("", "买买提", "", "团委书记"), True), (("", "戊五", "男", "主任"), False)]
+)
+def test_a_name_that_runs_on_into_another_row(last: tuple[str, ...], said: bool, tmp_path: Path) -> None:
+    rows = [("序号", "姓名", "性别", "单位及职务"), *((at, who, "女", "主任") for at, who in enumerate(NAMES, 1)), last]
+    a_workbook(a_folder(tmp_path, seats=4) / "candidates.xlsx", {"党委委员": rows})
+    assert ("T278" in tally("verify-margin", cwd=tmp_path).err) == said

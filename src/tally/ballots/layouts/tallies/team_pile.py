@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 import numpy as np
 
-from tally.ballots.about_candidates import PERSONAL
 from tally.ballots.headings import folded
-from tally.ballots.layouts.layout import keys_of, kind_of
+from tally.ballots.layouts.layout import keys_of
 from tally.ballots.layouts.tallies.tallied_names import (
     counted_all_the_same,
     may_be_somebody,
@@ -27,6 +26,7 @@ from tally.ballots.layouts.tallies.tally_blocks import (
 )
 from tally.ballots.layouts.tallies.tally_cells import figures_of, labelled, more_void_below, says_a_number
 from tally.ballots.layouts.tallies.tally_identities import adds_up, identities
+from tally.ballots.layouts.tallies.write_in_rows import against_the_named, more_figures, table_of_write_ins
 from tally.ballots.of_one_name import declare_namesake
 from tally.ballots.remarks import NOTHING
 from tally.ballots.suspicion import suspicious
@@ -52,8 +52,6 @@ _A_FIGURE = regex(
 _A_SENTENCE = regex("。$|^当选.{0,4}[:：]")
 _SIGNS_BELOW = regex("总?[计监唱]票[人员](签[字名])?[:：]?")
 _VOTES = regex("得?票数?")
-_NO_VOTES = PERSONAL | {"代表团", "名次", "排名", "票号"}
-_NOT_ALL_COUNT = regex(r"(^|[(（])((无效|作?废)票?|有效票?\d+|(其中)?无效票?\d+)[张票]?[)）]?$")
 _WRITTEN_IN = 64  # rows of a table of those written in
 
 
@@ -89,7 +87,7 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
         text = called(grid, block, row)
         opens = WRITE_INS.fullmatch(folded(text)) is not None
         problems += counted_all_the_same(grid.place(row, block.columns["person"]), text) if opens else ()
-        if (inside_write_ins or opens) and alone and (table := _table_of_write_ins(alone, block, row)):
+        if (inside_write_ins or opens) and alone and (table := table_of_write_ins(alone, block, row)):
             unread_so_far = {*table.values()} - {*columns.values()}
             problems += suspicious(
                 replace(grid, colours={}, merged=(), hidden_rows=frozenset()), rows[rows > row], unread_so_far
@@ -151,7 +149,7 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
                 again = say("“{name}”在另选他人里有两行，票数已加在一起", name=text)
                 remedy = say("对照签了字的计票单，改正抄错的数")
                 problems.append(warning("T885", grid.place(row, columns["person"]), again, remedy))
-            problems += _more_figures(alone, head, row, columns, numbers, totals.get("valid", 0)) if alone else ()
+            problems += more_figures(alone, head, row, columns, numbers, totals.get("valid", 0)) if alone else ()
             written[key] = written.get(key, 0) + numbers.get("approve", 0)
             places[key, f"approve {row}" if key in spellings else "approve"] = grid.place(row, columns["approve"])
             spellings[key] = other.written
@@ -165,7 +163,7 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
         for index, candidate in enumerate(contest.candidates)
         if index not in figures
     ]
-    problems += _announced(grid, columns, announced, sum(written.values())) if announced is not None else []
+    problems += against_the_named(grid, columns, announced, sum(written.values())) if announced is not None else []
     problems += identities(grid, block, contest, name, totals, figures, written)
     if errors_among(problems):
         return None, problems
@@ -181,54 +179,6 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
         notes=frozenset(notes),
     )
     return Tallied(contest.id, name, count, team, places), problems
-
-
-def _table_of_write_ins(grid: Grid, block: Block, row: int) -> dict[str, int]:
-    """Return the columns of names and votes under a row such as 序号 | 姓名 | 得票数 or 另选他人 | 单位 | 票数; none of
-    any other row. They need not be those of the candidates."""
-    headings, person = grid.row_texts(row), block.columns["person"]
-    votes, label = votes_column(headings), write_in_label(headings, person)
-    if (
-        not votes
-        or any(text[:1].isdecimal() for text in headings[:votes])
-        or grid.text(row, votes + 1).removesuffix("票").isdecimal()
-    ):
-        return {}
-    named = [at for at, text in enumerate(headings) if kind_of(text) == "person"]
-    if label is not None:  # it may reach over 序号 and the names
-        named.append(label if headings[person].strip() else max(label, person))
-    return {"person": named[0], "approve": votes} if named else {}
-
-
-def _more_figures(
-    grid: Grid, head: int, row: int, columns: Mapping[str, int], read: Mapping[str, int], valid: int
-) -> list[Problem]:
-    """Warn of other figures in the row of somebody written in (T887): no identity tests that the right one is read."""
-    beside = (at for at in range(columns["person"], grid.columns) if folded(grid.text(head, at)) not in _NO_VOTES)
-    name, *cells = (grid.text(row, at).strip().removesuffix("票") for at in beside)
-    figures, votes = [int(text) for text in cells if text.isdecimal() and len(text) < 7], read.get("approve", 0)
-    if "oppose" in columns:  # under the candidates' headings
-        odd = sum(read.values()) > valid > 0 or read.get("abstain") == votes + read.get("oppose", 0) > votes
-    else:  # alone, or with its parts
-        void = (at for at, text in enumerate(grid.row_texts(head)) if "无效" in text or "废" in text)
-        odd = sum(figures) not in (0, votes, 2 * votes) or any(grid.text(row, at).strip(" 0") for at in void)
-    texts = ["", *map(str.strip, grid.row_texts(row)), ""]
-    if not grid.text(row, columns["approve"]).strip():  # under 性别 or 不赞成, a figure is the votes all the same
-        right = (text.removesuffix("票") for text in texts[columns["person"] + 2 :])
-        figures = [int(text) for text in right if text.isdecimal() and len(text) < 7]
-        odd |= any(figures)
-    for at, (before, text, behind) in enumerate(zip(texts, texts[1:], texts[2:], strict=False)):
-        noted = at > max(columns.values()) and grid.text(head, at).strip() in ("", "备注") and "oppose" in columns
-        alone = not grid.text(head + 1, at).strip()  # the candidates have a sum or a rank there, too
-        odd |= noted and alone and text in map(str, figures) and not before[-1:].isalpha() and text != str(votes)
-        said = _NOT_ALL_COUNT.search(text) if text == name or not behind[:1].isdecimal() else None
-        if said and said[2].replace("票", "") not in (f"有效{votes}", "无效0"):
-            found = say("这里写着“{note}”，计票时没有照它改", note=said[2])
-            return [warning("T887", grid.place(row, at), found, say("对照签了字的计票单，只写算数的得票"))]
-    if not (odd or name in cells):
-        return []
-    found = say("{name}这一行有几个数：{figures}；只计了{votes}", name=name, figures=(*map(str, figures),), votes=votes)
-    return [warning("T887", grid.place(row, columns["approve"]), found, say("另选他人每人一行，这一格写得票的总数"))]
 
 
 def called(grid: Grid, block: Block, row: int) -> str:
@@ -284,18 +234,6 @@ def _is_of_the_foot(text: str, *, votes_beside: bool) -> bool:
 def _is_signed(texts: Sequence[str]) -> bool:
     """Tell whether a row holds signatures, their day, and nothing else."""
     return all(is_remark(text) or is_day(text) for text in texts if text.strip())
-
-
-def _announced(
-    grid: Grid, columns: Mapping[str, int], announced: tuple[int, dict[str, int], list[Problem]], named: int
-) -> list[Problem]:
-    """Refuse votes in the row 另选他人 itself that are not those of the people named below it (T372)."""
-    row, numbers, problems = announced
-    remedy = say("每人一行写在“另选他人”的下面，写明姓名和票数")
-    if problems or numbers.get("approve", 0) == named:
-        return [replace(one, remedy=remedy) for one in problems]
-    found = say("另选他人写的是{told}票，下面写明姓名的共{named}票", told=numbers.get("approve", 0), named=named)
-    return [error("T372", grid.place(row, columns["approve"]), found, remedy)]
 
 
 def _person(grid: Grid, row: int, column: int, found: Message) -> Problem:

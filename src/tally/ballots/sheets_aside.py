@@ -57,8 +57,8 @@ def against_the_piles(reading: Reading, election: Election) -> list[Problem]:
         if looks_like_rulings(grid):
             problems.append(not_called_rulings(grid))
         else:
-            problems += notes_on(grid, piles, election, own_names(election) if reading.piles else None)
-            problems += stray_names(grid, reading.piles, election.contests) if not reading.refused else ()
+            problems += (notes := notes_on(grid, piles, election, own_names(election) if reading.piles else None))
+            problems += stray_names(grid, reading.piles, election.contests, said=notes) if not reading.refused else ()
             problems += (*headless(grid, election), *noted_beside(grid)) if piles else ()
             problems += (*not_mended(grid, piles, election.method.legend, own=False), *numbered_on(grid, piles))
             if grid.sheet == COVER:

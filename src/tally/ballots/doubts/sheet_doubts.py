@@ -91,8 +91,8 @@ def look_over(sheet: ReadSheet, reading: Reading, *, summed: bool) -> None:
     own = reading.piles[sheet.first_pile :]
     piles = [Pile(sheet.election.contest(pile.contest), pile) for pile in own if isinstance(pile, Batch)]
     _left_unused(sheet, piles, reading, summed=summed)
-    reading.note(_words(sheet, piles))
-    reading.problems += _names(sheet, piles, reading.piles)
+    reading.note(words := [*_words(sheet, piles)])
+    reading.problems += _names(sheet, piles, reading.piles, words)
     _figures(sheet, piles, reading)
     reading.problems += _titles(sheet, piles, own)
     _tally_sheets(sheet, reading)
@@ -147,10 +147,12 @@ def _words(sheet: ReadSheet, piles: Sequence[Pile]) -> Iterable[Problem]:
     )
 
 
-def _names(sheet: ReadSheet, piles: Sequence[Pile], of_the_file: Sequence[AnyPile]) -> Iterator[Problem]:
+def _names(
+    sheet: ReadSheet, piles: Sequence[Pile], of_the_file: Sequence[AnyPile], said: Sequence[Problem]
+) -> Iterator[Problem]:
     election, grid, parts = sheet.election, sheet.grid, sheet.parts
     if not (sheet.skip or sheet.exported):
-        yield from stray_names(grid, of_the_file, election.contests, figures=not piles)
+        yield from stray_names(grid, of_the_file, election.contests, figures=not piles, said=said)
     yield from (one for part in parts for one in misplaced_names(grid, part.contest))
     headed = (part for part in parts if part.layout not in ("names", "exceptions", "long", "ranked"))
     yield from (one for part in headed for one in two_names(grid, part.contest))

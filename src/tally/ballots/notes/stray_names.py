@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Container, Iterable, Iterator, Sequence
 from functools import cache
+from itertools import dropwhile, islice
+from string import digits
 
 import numpy as np
 
@@ -21,17 +23,29 @@ from tally.sheets.grid import Grid
 
 _MOST = 600  # names of a sheet that are looked at
 _WORDS = 5_000
+_LONGEST = 200  # characters of a cell that are looked through
 _LABEL = regex(r"\s*(?:[党纪]工?委(?:委员)?的?|[一二三四\d][、.])?另选")
+_OTHER_LABEL = regex("(另提|其[他它]|票外)人选|非候选人|候选人以外")  # only beside votes do these mean the same
 _VOTES = regex(r"[1-9]\d{0,2}票?|正[正 ]*[止下丅丁T一]?")
+_WITH_VOTES = regex(r"([一-鿿·]{2,12}?)(?:同志)?[\s:：(（]*得?票?\s*(?:([1-9]\d{0,2})(?![\d.号年月日张名人])|$)")
+_BEFORE_A_NAME = regex(r"另选(?:他?人员?)?|[及和与](?=[一-鿿]{2})")
+_OF_VOTES, _NO_NAME = regex(r"\d\s*票|得票|另选"), regex("[票组数选]")  # 计票组 begins with a surname
+_OVER_VOTES = regex("得?票数?")
+_IN_ALL = regex("合计|汇总|统计|总计|全场")
 _A_FEW = 3  # names
 _A_NOTE = 8  # cells: a sheet with so few is no list of people with their ages
 
 
 def stray_names(
-    grid: Grid, piles: Sequence[AnyPile], contests: Sequence[Contest], *, figures: bool = False
+    grid: Grid,
+    piles: Sequence[AnyPile],
+    contests: Sequence[Contest],
+    *,
+    figures: bool = False,
+    said: Sequence[Problem] = (),
 ) -> Iterator[Problem]:
     """Warn of a name that none of the `piles` has, beside or under the word 另选, or in a sheet of `figures` before
-    some (T887)."""
+    some (T887). A cell with one name and its votes is passed over where that was `said` already."""
     here = [one for one in piles if isinstance(one, Tallied) and f"{one.name} › ".startswith(f"{grid.place()} › ")]
     if not here and "另选" in grid.sheet and not any(isinstance(one, Batch) for one in piles):
         here = [one for one in piles if isinstance(one, Tallied)]
@@ -50,22 +64,95 @@ def stray_names(
     names = grid.told(lambda text: 1 < len(text) <= LONGEST_TOLD and text not in known and is_somebody(text))
     cells = np.argwhere(names[grid.codes])[:_MOST].tolist() if names.any() else ()
     below = min(grid.rows_with(lambda text: "另选" in text, grid.rows) if here else (), default=grid.rows)
+    listed = cache(lambda: _columns_of(grid, printed))
+    approving = cache(lambda: _columns_read(grid, here))
     for column, row in cells:
-        if here and _was_read(grid, row, column, here):
+        in_line = bool(here) and column in listed()  # under the candidates, wherever their figures stand
+        if here and _was_read(grid, row, column, here, in_line=in_line):
             continue
         name = grid.text(row, column).strip()
-        votes = _has_votes(grid, row, column, wide=row > below)
-        labels = (grid.sheet, grid.text(row, column - 1), *(grid.text(row - up, column) for up in (1, 2)))
-        announced = "另选" in name or any(_LABEL.match(label) and not is_remark(label) for label in labels)
+        announced = "另选" in name or _is_announced(grid, row, column)
+        votes = _has_votes(grid, row, column, wide=row >= below or in_line)
+        if not is_remark(grid.text(row, column - 1)):  # a signature may stand beside another team's figures
+            labelled = any(_LABEL.match(text) or _OTHER_LABEL.match(text) for text in grid.row_texts(row)[:column])
+            places = [*((row, at) for at in (approving() if in_line else ())), *[(row + 1, column)] * labelled]
+            votes |= any(_VOTES.fullmatch(grid.text(*at).strip()) for at in places)
+            votes |= bool(here or announced) and _has_headed_votes(grid, row, column)
+            announced |= labelled and votes
         if name_key(name) in printed and not (announced or (here and name_key(name) in foreign)):
             continue
         alone = len(cells) <= _A_FEW and _is_a_line_of_its_own(grid, row, piles)
         if votes if figures else announced or (votes and (alone or grid.filled() <= _A_NOTE)):
-            found = say("“{name}”像是另选的人，写在这里没有计入", name=name)
-            remedy = say(
-                "逐票录入的，写在那张票的“另选他人1”一列；计票单上，紧接着候选人写一行“另选他人”，下面每人一行"
-            )
-            yield warning("T887", grid.place(row, column), found, remedy)
+            yield _not_counted(grid.place(row, column), name)
+    yield from _in_one_cell(grid, piles, here, printed, " ".join(str(one.found) for one in said))
+
+
+def _not_counted(where: str, name: str) -> Problem:
+    found = say("“{name}”像是另选的人，写在这里没有计入", name=name)
+    remedy = say("逐票录入的，写在那张票的“另选他人1”一列；计票单上，紧接着候选人写一行“另选他人”，下面每人一行")
+    return warning("T887", where, found, remedy)
+
+
+def _is_announced(grid: Grid, row: int, column: int) -> bool:
+    labels = (grid.sheet, grid.text(row, column - 1), *(grid.text(row - up, column) for up in (1, 2)))
+    return any(_LABEL.match(label) and not is_remark(label) for label in labels)
+
+
+def _has_headed_votes(grid: Grid, row: int, column: int) -> bool:
+    """Whether a figure near a name, on either side, stands under a heading such as 得票."""
+    for at in range(max(column - 1, 0), column + _A_FEW + 1):
+        upwards = [grid.text(row - up, at).strip() for up in range(_A_NOTE)]
+        if _VOTES.fullmatch(upwards[0]) and _OVER_VOTES.fullmatch(next(dropwhile(_VOTES.fullmatch, upwards), "")):
+            return True
+    return False
+
+
+def _is_a_name(text: str) -> bool:
+    return is_likely_name(text) and not _NO_NAME.search(text) and not is_remark(text)
+
+
+def _columns_of(grid: Grid, printed: Container[str]) -> set[int]:
+    """Return the columns in which the candidates are listed."""
+    named = grid.told(lambda text: 1 < len(text) <= LONGEST_TOLD and name_key(text) in printed)
+    return {*np.flatnonzero(named[grid.codes].sum(axis=1) > 1).tolist()}
+
+
+def _columns_read(grid: Grid, piles: Sequence[Tallied]) -> list[int]:
+    """Return the columns from which approvals were read."""
+    read = {where.rstrip(digits) for one in piles for (_, kind), where in one.places.items() if kind == "approve"}
+    return [at for at in range(grid.columns) if grid.place(0, at).rstrip(digits) in read]
+
+
+def _in_one_cell(
+    grid: Grid, piles: Sequence[AnyPile], here: Sequence[Tallied], printed: Container[str], quoted: str
+) -> Iterator[Problem]:
+    """Warn of people who stand in one cell with their votes, or with the word 另选."""
+    tallied = any(isinstance(pile, Tallied) for pile in piles) and (here or grid.filled() <= _A_NOTE)
+    if not piles or not (tallied or "另选" in grid.sheet or announces(grid)):
+        return
+    known = {key for pile in piles for key in keys_written(pile)}
+
+    def people(text: str) -> list[tuple[str, str]]:
+        found = _WITH_VOTES.findall(_BEFORE_A_NAME.sub("、", text[:_LONGEST]))
+        return [(name, votes) for name, votes in found if _is_a_name(name) and name not in printed]
+
+    def is_open(name: str, votes: str) -> bool:
+        read = [pile.count.write_ins.get(name, 0) for pile in here]
+        return name not in known or (bool(here) and votes != str(sum(read))) or (len(here) > 1 and not all(read))
+
+    several = grid.told(lambda text: len(text) > _A_FEW and ("另选" in text or any(votes for _, votes in people(text))))
+    for column, row in np.argwhere(several[grid.codes])[:_MOST].tolist() if several.any() else ():
+        text, beside = grid.text(row, column), grid.text(row, column + 1).strip()
+        entries = people(text)
+        if len(entries) == 1 and not entries[0][1] and _VOTES.fullmatch(beside) and _LABEL.match(text):
+            entries = [(entries[0][0], beside.removesuffix("票"))]
+        elif (len(entries) < 2 and f"{grid.address(row, column)}“" in quoted) or not (
+            _OF_VOTES.search(text) or _is_announced(grid, row, column)
+        ):
+            continue
+        if not any(grid.place(row, column + 1) in pile.places.values() for pile in here):
+            names = (name for name, votes in entries if votes and is_open(name, votes))
+            yield from (_not_counted(grid.place(row, column), name) for name in islice(names, 1))
 
 
 def _is_a_line_of_its_own(grid: Grid, row: int, piles: Sequence[AnyPile]) -> bool:
@@ -91,21 +178,28 @@ def _of_another_ballot(grid: Grid, standing: Sequence[set[str]]) -> set[str]:
 
 def _has_votes(grid: Grid, row: int, column: int, *, wide: bool) -> bool:
     """Whether a figure or strokes follow a name; in a `wide` table a unit may stand between."""
-    sideways = "票" in grid.text(row + 1, column - 1)
+    sideways = any("票" in grid.text(row + 1, at) for at in (column - 1, *range(min(column, _A_FEW))))
     beside = [grid.text(row, column + 1), grid.text(row + 1, column) if sideways else ""]
     if wide and not any(map(is_remark, grid.row_texts(row)[:column])):
         beside += grid.row_texts(row)[column + 2 :]
     return any(_VOTES.fullmatch(text.strip()) for text in beside)
 
 
-def _was_read(grid: Grid, row: int, column: int, piles: Sequence[Tallied]) -> bool:
-    """Whether the figure in a name's row was read, or only repeats all that were."""
+def _was_read(grid: Grid, row: int, column: int, piles: Sequence[Tallied], *, in_line: bool) -> bool:
+    """Whether the figure in a name's row was read, or only repeats all that were. `in_line` with the candidates it
+    may be that of a team which has none for this name, and happen to be the same."""
     name, beside = name_key(grid.text(row, column)), grid.text(row, column + 1).strip().removesuffix("票")
     own = [(pile, key) for pile in piles for key in pile.count.write_ins if name in key]
-    line = {grid.place(row, at) for at in range(grid.columns)}
+    again = [at for at, text in enumerate(grid.row_texts(row)) if text == grid.text(row, column)]
+    first, last = column * (column > again[0]), min((at for at in again if at > column), default=grid.columns)
+    line = {grid.place(row, at) for at in range(first, last)}  # teams side by side may each have the name
     total = sum(pile.count.write_ins[key] for pile, key in own)
     read = (where for pile in piles for (who, _), where in pile.places.items() if name in who)
     its_own = [grid.text(row - up, column) for up in (1, 2)] == ["", "另选他人"]  # a team's, after a line left free
+    lacking = in_line and len({id(pile) for pile, _ in own}) < sum(
+        pile.contest == own[0][0].contest for pile in piles if own
+    )
+    its_own |= lacking and not any(_IN_ALL.search(text) for up in range(3) for text in grid.row_texts(max(row - up, 0)))
     return (beside == str(total) and not its_own) or not line.isdisjoint(read)
 
 

@@ -14,11 +14,13 @@ from tally.ballots.layouts.forms.strays import person_in
 from tally.ballots.layouts.forms.ticks import holds_ticks
 from tally.ballots.layouts.office_titles import committees_in
 from tally.ballots.remarks import NOTHING
+from tally.domain.legend import EMPTY_BOXES
 from tally.domain.message import say
 from tally.domain.problem import Problem, error
 from tally.domain.regex import regex
 from tally.sheets.grid import Grid
 
+_NO_NAME = frozenset({*UNANSWERED, *NOTHING, *EMPTY_BOXES})  # an option 另选他人 that was not ticked
 _ANOTHER_OFFICE = regex("副?书记|后备|[乡镇]长")
 _AN_INSTRUCTION = regex(
     "(不[得能可要]|勿|含)[^，,；;()（）]{0,30}|[^，,；;()（）]{0,30}(另行(选举|投票)|除外)(?=[，,；;)）])"
@@ -34,7 +36,7 @@ def with_write_ins(grid: Grid, row: int, questions: Sequence[Question]) -> tuple
     asked = [at for at, text in enumerate(headings) if at not in read and _FOR_A_NAME.match(text)]
     if not asked:
         return grid, []
-    codes, unanswered = grid.codes.copy(), grid.told(lambda text: text.strip() in UNANSWERED or text.strip() in NOTHING)
+    codes, unanswered = grid.codes.copy(), grid.told(lambda text: text.strip() in _NO_NAME)
     several = len({one.contest.id for one in questions}) > 1
     boxes, plain, problems = Counter[str](), dict[int, str](), list[Problem]()
     for column in asked:

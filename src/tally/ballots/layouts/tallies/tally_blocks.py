@@ -86,10 +86,9 @@ class Block:
         if first != self.columns["person"]:
             return None
         codes = np.zeros(grid.codes.shape, dtype=grid.codes.dtype)
+        if any(WRITE_INS.fullmatch(folded(grid.text(row, first - 1))) for row in range(self.row, self.end)):
+            first -= figure_of(grid.text(self.row, first - 1)) not in FIGURES  # their table begins under 序号
         codes[first : last + 1, rows] = grid.codes[first : last + 1, rows]
-        for row in range(self.row, self.end) if first else ():  # under 序号
-            if WRITE_INS.fullmatch(folded(grid.text(row, first - 1))):
-                codes[first - 1, row] = grid.codes[first - 1, row]
         return replace(grid, codes=codes)
 
 

@@ -106,7 +106,7 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
             and not says_a_number(own[: columns["person"]])
         )
         somebody = opens or named  # 有效 may stand beside
-        of_ballots = says_a_number([text, *cells] if somebody and not block.across else own)
+        of_ballots = says_a_number([text, *cells] if somebody and not block.across else own) or is_label(text)
         if index is None and (_NOBODY.fullmatch(folded(text)) or of_ballots or (blank and text in NOTHING)):
             continue
         if text.isdecimal() and is_label(called(grid, block, row - 1)):  # 领回 | 有效 | 无效 stand above them

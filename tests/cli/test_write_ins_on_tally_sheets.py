@@ -1,4 +1,4 @@
-"""Tally sheets side by side, each with its own table of those written in: their votes count, or that is said."""
+"""However a tally sheet lists those written in, their votes count, or it is said that they do not."""
 
 from __future__ import annotations
 
@@ -68,3 +68,56 @@ def test_no_vote_is_lost_in_silence(headings: str, listed: str, tmp_path: Path) 
 @pytest.mark.parametrize("headings", HEADINGS[:3])
 def test_a_table_with_its_own_heading_is_read(headings: str, listed: str, tmp_path: Path) -> None:
     assert counted(tmp_path, headings, LISTS[listed], 11, 1, numbers_first=True) == 23
+
+
+def below_one_team(folder: Path, lines: str, headings: str = HEADINGS[1], before: Rows | None = None) -> str:
+    """Return what is said of lines below a gap; `;` parts them, `|` their cells."""
+    team = a_team("第二组", (18, 16, 7, 3, 0), headings, "", numbers_first=True)
+    rows = [*(before or ()), *team, [], [], *([*line.split("|")] for line in lines.split(";"))]
+    a_workbook(a_folder(folder, present=40 if before else 20) / "票.xlsx", {"党委委员": rows})
+    return tally("count", "票.xlsx", cwd=folder).err
+
+
+@pytest.mark.parametrize(
+    "lines",
+    [
+        "另选他人|钱夏至 12票、冯小雪 3票",
+        "另选他人：钱夏至（12票）和冯小雪（3票）",
+        "另选：钱夏至|12",
+        "钱夏至（另选）||12",
+        "另选他人|钱夏至|||12",
+        "得票|另选他人;12|钱夏至",
+        "|非候选人|单位|得票;|钱夏至|东村|12",
+        "另选他人|钱夏至|冯小雪|高雨水;第二组|12|3|2",
+    ],
+)
+def test_votes_below_a_gap_are_said_not_to_count(lines: str, tmp_path: Path) -> None:
+    assert "“钱夏至" in below_one_team(tmp_path, lines).partition("T887")[2]
+
+
+@pytest.mark.parametrize("lines", ["监票人|江月明||2", "计票组1", "过半数11票", "另选他人|无", "江月明 2027年1月3日"])
+def test_other_lines_name_nobody(lines: str, tmp_path: Path) -> None:
+    assert "T887" not in below_one_team(tmp_path, lines)
+
+
+@pytest.mark.parametrize(("label", "said"), [("另选他人|得票", True), ("另选他人合计|得票", False)])
+def test_a_figure_that_another_team_has_too(label: str, said: bool, tmp_path: Path) -> None:
+    first = [*a_team("第一组", (19, 17, 8, 2, 6), HEADINGS[0], LISTS["two columns"], numbers_first=True), []]
+    assert ("T887" in below_one_team(tmp_path, f"{label};钱夏至|6", HEADINGS[0], first)) == said
+
+
+def test_a_name_that_the_team_beside_has_in_the_same_row(tmp_path: Path) -> None:
+    left = a_team("第一组", (19, 17, 8, 2, 3), HEADINGS[0], "另选他人 得票|冯小雪 {} - 钱夏至 9", numbers_first=True)
+    right = a_team("第二组", (18, 16, 7, 3, 12), HEADINGS[0], LISTS["two columns"], numbers_first=True)
+    rows = [[*one, *[None] * (6 - len(one)), *other] for one, other in zip(left, right, strict=True)]
+    a_workbook(a_folder(tmp_path, present=40) / "票.xlsx", {"党委委员": rows})
+    assert "“钱夏至”像是另选的人" in tally("count", "票.xlsx", cwd=tmp_path).err
+
+
+def test_an_option_for_others_that_is_not_ticked(tmp_path: Path) -> None:
+    head = ["序号", "提交答卷时间", *(f"1、党委委员({name})" for name in (*NAMES, "另选他人"))]
+    rows = [head, *([at, f"2026/11/20 10:1{at}:00", *["TRUE"] * 3, "FALSE", "FALSE"] for at in range(10))]
+    a_folder(tmp_path, extra='\n[input]\ntyped = { "TRUE" = "○", "FALSE" = "×" }\n')
+    a_workbook(tmp_path / "票.xlsx", {"党委委员": rows})
+    run = tally("count", "票.xlsx", cwd=tmp_path)
+    assert ("有效票10张" in run.out, "false" in (run.out + run.err).lower()) == (True, False), run.err

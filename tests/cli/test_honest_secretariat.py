@@ -19,7 +19,7 @@ pytestmark = pytest.mark.long
 PEOPLE = [*NAMES, "钱夏至", "孙惊蛰", "李清明", "周谷雨"]
 
 
-@pytest.mark.parametrize(("name", "codes"), [("签到表", ["T353"]), ("签到处票箱", ["T331"])])
+@pytest.mark.parametrize(("name", "codes"), [("签到表", ["T353"]), ("签到票箱", ["T331"]), ("报到处一组", ["T331"])])
 def test_a_sign_in_sheet_among_the_ballots_is_one_problem(name: str, codes: list[str], tmp_path: Path) -> None:
     rows = [("序号", "姓名", "签到"), *((at, who, "√") for at, who in enumerate(PEOPLE, 1))]
     a_workbook(a_whole_folder(tmp_path) / f"{name}.xlsx", {"Sheet1": rows})

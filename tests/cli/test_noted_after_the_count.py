@@ -102,4 +102,14 @@ def test_one_teams_file_taken_away(tmp_path: Path) -> None:
 @pytest.mark.parametrize("command", ["verify", "seal"])
 def test_whoever_verifies_or_seals_is_told_too(command: str, counted: Path) -> None:
     (counted / "票/监票人说明.txt").write_text("经复核，1号票有效，原裁定撤销", "utf-8")
-    assert "T889" in tally(command, cwd=counted).err
+    assert tally(command, cwd=counted).err.count("T889") == 1
+
+
+def test_a_places_file_that_never_was_here(tmp_path: Path) -> None:
+    head, *rows = ballot_rows(TEN)
+    for place, own in (("一点", rows[:5]), ("二点", rows[5:])):
+        a_workbook(a_folder(tmp_path / place) / f"{place}.xlsx", {"党委委员": [head, *own]})
+        tally("count", f"{place}.xlsx", "--partial", "--place", place, cwd=tmp_path / place)
+    (hall := a_folder(tmp_path / "会场") / "一点.xlsx").write_bytes((tmp_path / "一点/一点.xlsx").read_bytes())
+    assert tally("merge", *sorted(tmp_path.glob("*/out/*.partial.json")), cwd=hall.parent).status == 0
+    assert "T698" not in on_printing(hall.parent)

@@ -247,7 +247,9 @@ def test_an_empty_result_in_an_ods_is_stored_where_it_has_a_paragraph(
     assert len(open_workbook(path, "a.ods").grid("党委委员").flaws) == flaws
 
 
-@pytest.mark.parametrize(("shown", "read"), [("1", "1"), ("010", "10"), ("10张", "10"), ("10.0", "10")])
+@pytest.mark.parametrize(
+    ("shown", "read"), [("1", "1"), ("010", "10"), ("2026010", "10"), ("10张", "10"), ("10.0", "10")]
+)
 def test_a_number_that_an_ods_shows_as_another(shown: str, read: str, tmp_path: Path) -> None:
     cell = f'<table:table-cell office:value-type="float" office:value="10"><text:p>{shown}</text:p></table:table-cell>'
     book = open_workbook(write_ods(tmp_path / "a.ods", ods_content(a_row(cell))), "a.ods")
@@ -264,3 +266,9 @@ def test_thousands_of_headings_are_refused_unread(suffix: str, tmp_path: Path) -
     else:
         a_workbook(path, {SHEET: rows})
     assert [code for code, _ in refused(tmp_path, path)] == ["T310"]
+
+
+def test_empty_fields_to_the_last_column_are_no_headings(tmp_path: Path) -> None:
+    (tmp_path / "a.csv").write_text(f"票号,甲一{',' * 16_382}\n1,○{',' * 16_382}\n", "utf-8")
+    book = open_workbook(tmp_path / "a.csv", "a.csv")
+    assert book.grid(book.sheet_names[0]).columns == 2

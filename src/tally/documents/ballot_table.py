@@ -110,7 +110,7 @@ def refuse_another_pile(path: Path, table: Any, source: Path, folder: Path) -> N
             renamed = journal.sha256(source) in made[-1].values()
             if not (renamed or earlier == recorded_path(source, folder)) or old.sheet != sheet:
                 found = say("里面是 {source} 的选票，没有覆盖", source=place(earlier, old.sheet))
-                remedy = say("两份都要计的，OUT 写成另一个文件名；要换掉它的，OUT 写成 {path}", path=path)
+                remedy = say("两份都要计的，OUT 换一个文件夹；要换掉它的，先把它移走")
                 raise Problems([error("T650", str(path), found, remedy)])
 
 

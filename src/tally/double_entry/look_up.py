@@ -25,10 +25,11 @@ SHIFTED = say("票号有两个的：一份录入漏了或重了票，此后的�
 HANDLED = say("两份录入的先后不同：这摞票翻过或切过。先弄清哪一份的票号与票堆相符。")
 HEAPED = say("两份的次序对不上，列出的位置只是这样画的票里的一张；同样画法的每一张都要对照原票。")
 _EQUAL_HEAPS = say("两份的次序不同，比的只是每种画法各有几张。")
+_SOME_HEAPS = say("写了张数的那一摞，比的只是每种画法各有几张；那一摞有差异的，同样画法的每一张都要对照原票。")
 NEITHER = say("整张票的差异，照写明的逐张对照；两份都与选票不符的，先改正录入，再重新核对。")
 _TWICE_SHIFTED = say("漏了、重了的不止一处，两份的票号可能都错了位：先改正这几处，重新核对，再看内容不同的。")
 _OTHER_TEAMS = say("同一摞票，两份录入写的不是同一个组：先弄清是哪个组的，改正文件或工作表的名称。")
-HINTS = (_OTHER_TEAMS, _TWICE_SHIFTED, SHIFTED, HANDLED, HEAPED, _EQUAL_HEAPS, NEITHER)
+HINTS = (_OTHER_TEAMS, _TWICE_SHIFTED, SHIFTED, HANDLED, HEAPED, _EQUAL_HEAPS, _SOME_HEAPS, NEITHER)
 
 
 def how_to_find(matched: Matched) -> Iterator[Message]:
@@ -38,6 +39,8 @@ def how_to_find(matched: Matched) -> Iterator[Message]:
         yield _OTHER_TEAMS
     if matched.by is Pairing.HEAPS:
         yield HEAPED if matched.differences else _EQUAL_HEAPS
+    elif matched.by is Pairing.SOME_HEAPS:
+        yield _SOME_HEAPS
     elif matched.by is Pairing.HANDLED and matched.differences and not crossed:
         yield HANDLED
     elif matched.by is Pairing.ORDER and _is_behind_two_gaps(matched):
@@ -58,7 +61,7 @@ def _is_behind_two_gaps(matched: Matched) -> bool:
 
 def ruled_by_the_first(matched: Matched, rulings: Iterable[Ruling]) -> Iterator[Problem]:
     """Warn of rulings on a 票号 that each typist gave to another heap, or has in another team's file (T613)."""
-    heaped = matched.by is Pairing.HEAPS or any(row and row.times > 1 for pair in matched.pairs for row in pair)
+    heaped = matched.by.has_heaps or any(row and row.times > 1 for pair in matched.pairs for row in pair)
     for ruling in (one for one in rulings if one.contest == matched.contest.id):
         number = number_key(ruling.ballot.partition("/")[0])
         ruled = [
@@ -90,7 +93,7 @@ def whole_ballots(matched: Matched) -> Iterator[tuple[Found, Sequence[Typed], Me
 
 def _runs(matched: Matched, side: int) -> dict[Typed, list[Typed]]:
     """Return each row of one entry with its equal neighbours: unless 票号 tell, any of them may be the one too many."""
-    if matched.by in (Pairing.NUMBER, Pairing.HEAPS):
+    if matched.by is Pairing.NUMBER or matched.by.has_heaps:
         return {}
     rows = (row for pair in matched.pairs if (row := pair[side]))
     runs = ([*run] for _, run in groupby(rows, key=lambda row: row.content))

@@ -21,6 +21,12 @@ class Pairing(Enum):
     ORDER = auto()  # row after row, but for those that one entry lacks
     HANDLED = auto()  # so too, after the stack was turned over or cut
     HEAPS = auto()  # what the ballots hold, and nothing else
+    SOME_HEAPS = auto()  # so in the piles that were sorted out; the others by 票号 or row after row
+
+    @property
+    def has_heaps(self) -> bool:
+        """Whether the order of some pile says nothing."""
+        return self in (Pairing.HEAPS, Pairing.SOME_HEAPS)
 
 
 def apart(mine: Content, theirs: Content) -> int:

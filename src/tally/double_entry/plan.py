@@ -71,7 +71,7 @@ class Plan:
     @cached_property
     def differences(self) -> list[Found]:
         """Return the differences that this pairing leaves, in the order of the first entry."""
-        moved = {} if self.by is Pairing.HEAPS else self._moved()
+        moved = {} if self.by.has_heaps else self._moved()
         explained = {j for j in moved.values() if j is not None}
         only_a = [i for i, j in self.pairs if i is not None and j is None and i not in moved]
         only_b = [j for i, j in self.pairs if i is None and j is not None and j not in explained]
@@ -89,7 +89,7 @@ class Plan:
                 kind = Difference.TWICE if ~j in twice else Difference.MISSING_IN_A
                 found.append(self._found(kind, "", None, j))
         if not found:
-            return [] if self.by is Pairing.HEAPS else self._numbers(self.pairs)
+            return [] if self.by.has_heaps else self._numbers(self.pairs)
         in_step = self.by is Pairing.ORDER and all(a and b and a.pile == b.pile for a, b in self.rows)
         return found + self._numbers(self.pairs if in_step else ())  # else a ballot that lacks explains them
 

@@ -86,7 +86,7 @@ def _partly_as_heaps(plain: Plan) -> Iterator[Plan]:
     sorted_out = [_is_heaped(pile) and _is_sorted_out(pile) for pile in piles]
     if any(sorted_out) and not all(sorted_out):
         rows = (by_heaps(one.a, one.b) if heaps else one.rows for one, heaps in zip(piles, sorted_out, strict=True))
-        yield _of_heaps(plain, [*chain(*rows)])
+        yield replace(_of_heaps(plain, [*chain(*rows)]), by=Pairing.SOME_HEAPS)
 
 
 def _is_heaped(plan: Plan) -> bool:

@@ -56,7 +56,7 @@ def with_rival_entries(said: Sequence[Problem], record: Record, root: Path, out:
                 *((one.file, *one.entries) for one in (*settled.following, *settled.corrected, *settled.doubted))
             )
             lines = [] if are_kept(lines, evidence) else lines
-    fuller = {(one.code, one.place) for one in found if one.code == "T873"}
+    fuller = {(one.code, one.place) for one in found if one.code in ("T857", "T873", "T889")}
     told |= {one.place for one in found if "changes" in one.found.values}
     found += gaps_in_custody(record, root, out, lines, told)
     return [*(one for one in said if (one.code, one.place) not in fuller), *found]

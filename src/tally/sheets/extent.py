@@ -12,7 +12,7 @@ LONGEST_TEXT = 1 << 17  # characters; a cell of Excel holds a quarter of them
 MOST_HOLLOW = 5_000_000  # cells of the nearly empty sheets of one workbook
 _SPARSE, _SPARSE_FROM = 100, 200_000  # cells for each value, in a sheet of so many
 _WIDE = 1_000  # columns: each is looked at by itself
-_WIDEST = 4_096  # filled columns; packed, they take no room, and not even ballots side by side fill as many
+WIDEST = 4_096  # filled columns; packed, they take no room, and not even ballots side by side fill as many
 _A_PAGE = 5_000  # cells; a cover with a few words on it has fewer
 _PROSE, MOST_PROSE = 1_000, 300_000  # characters of a text that is no remark any more, and of all such in a workbook
 
@@ -52,14 +52,14 @@ def reaches_too_far(rows: int, columns: int, values: int) -> bool:
     """
     cells = rows * columns
     hollow = cells > max(_SPARSE_FROM, _SPARSE * values)
-    return cells > MOST_CELLS or min(columns, values) > _WIDEST or (hollow and (cells > MOST_HOLLOW or columns > _WIDE))
+    return cells > MOST_CELLS or (hollow and (cells > MOST_HOLLOW or columns > _WIDE))
 
 
 def too_far(shown: str, sheet: str, rows: int, columns: int) -> Problems:
     """Return that a sheet's contents reach too far (T310), to be raised."""
     found = say("有内容的范围到第{rows}行、第{columns}列，不像录入表", rows=rows, columns=columns)
     remedy = say("删去远处的多余内容，或把选票行复制到新工作表")
-    if columns > _WIDEST:
+    if columns > WIDEST:
         remedy = say("{remedy}；一张票占一列的，转置成一张票一行", remedy=remedy)
     return Problems([error("T310", place(shown, sheet), found, remedy)])
 

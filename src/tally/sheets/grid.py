@@ -24,7 +24,7 @@ from tally.domain.problem import Problems, error, place
 from tally.sheets.arrow_columns import numbers_of
 from tally.sheets.colours import Colours
 from tally.sheets.conditions import formatted
-from tally.sheets.extent import reaches_too_far, refuse_long_texts, too_far
+from tally.sheets.extent import WIDEST, reaches_too_far, refuse_long_texts, too_far
 from tally.sheets.looks import as_seen
 from tally.sheets.notes import Notes
 from tally.sheets.panics import panics_as_errors
@@ -335,9 +335,11 @@ def codes_of(cells: Any, numbers: Numbers, read: Callable[[str], str] = date_tex
 
 
 def trimmed(file: str, sheet: str, codes: Codes, texts: Sequence[str]) -> Grid:
-    """Return the grid of what was read, without the empty rows and columns at its end; raises `Problems` (T311)."""
+    """Return the grid of what was read, without empty rows and columns at its end; raises `Problems` (T310, T311)."""
     refuse_long_texts(file, sheet, texts)
     filled = codes.any(axis=1)
     width = int(np.flatnonzero(filled)[-1]) + 1 if filled.any() else 0
     height = int(np.flatnonzero(codes.any(axis=0))[-1]) + 1 if width else 0
+    if np.count_nonzero(filled) > WIDEST:
+        raise too_far(file, sheet, height, width)
     return Grid(file, sheet, codes[:width, :height], Texts(texts))

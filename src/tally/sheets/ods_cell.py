@@ -72,10 +72,10 @@ def look_of_cell(cell: Cell, shown: str, styles: Styles, usual: str) -> Look:
 
 
 def _shows_another_number(cell: Mapping[str, str], shown: str) -> bool:
-    """Whether a whole number is shown as another one; noughts before it are dress."""
+    """Whether a whole number is shown as another one; figures round it are dress (2026002 for 2)."""
     held = cell.get("office:value", "") if cell.get("office:value-type") == "float" else ""
     whole = all(text.isascii() and text.isdecimal() and len(text) <= _EXACT for text in (held, shown))
-    return whole and int(held) != int(shown)
+    return whole and held not in shown
 
 
 def text_of(cell: Mapping[str, str], shown: str) -> str:

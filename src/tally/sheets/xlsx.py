@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING
 
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, error, place
-from tally.sheets.extent import MOST_CELLS, Allowance, reaches_too_far, refuse_long_texts, too_far
+from tally.sheets.extent import MOST_CELLS, WIDEST, Allowance, reaches_too_far, refuse_long_texts, too_far
 from tally.sheets.fast_reader import values_of
 from tally.sheets.package import Package, SheetPart
 from tally.sheets.panics import panics_as_errors
@@ -95,7 +95,8 @@ class Spreadsheet:
         """Scan a sheet, and refuse one that would take far more memory than there is in it (T307, T310)."""
         scan = self._package.scan(part, passed)
         self._allowance.take_area(part.name, scan.rows, scan.columns, scan.values)
-        if scan.rows * scan.columns > most or reaches_too_far(scan.rows, scan.columns, scan.values):
+        wide = min(scan.columns, scan.values) > WIDEST
+        if wide or scan.rows * scan.columns > most or reaches_too_far(scan.rows, scan.columns, scan.values):
             raise too_far(self.shown, part.name, scan.rows, scan.columns)
         self._package.refuse_swollen(part, scan)
         if scan.unplaced:

@@ -22,10 +22,11 @@ from tally.records.beside.workbooks import MOST_BYTES
 from tally.records.journal import sha256
 from tally.records.lying_about import TEXTS, put_by_people, rooms, unread_texts
 from tally.records.paper_index import known_papers
-from tally.records.store import FILE, as_typed
+from tally.records.store import FILE, as_typed, leads_out
 from tally.records.vote_chain import OUT, seen_from
 from tally.sheets.paths import SheetPath
 
+_PARTIALS = "*partial*.json"
 _OF_LOOKS_AND_NAMES = ("T279", "T877", "T882")
 
 
@@ -56,8 +57,9 @@ def _taken_away(record: Mapping[str, Any], folder: Path) -> Iterator[Problem]:
     """Warn of ballot files that went while others stayed: so a pile that was there twice is put right. Those of
     counting places may never have been here."""
     files = {file["path"]: file["sha256"] for file in record["inputs"] if file["role"] == "ballots"}
-    gone = [name for name in files if not (folder / name).is_file() and not _now(folder / name, files[name])]
-    if len(gone) < len(files) and not any((folder / OUT).glob("*.partial.json")):
+    inside = [name for name in files if not leads_out(name)]  # a stick is taken home
+    gone = [name for name in inside if not (folder / name).is_file() and not _now(folder / name, files[name])]
+    if 0 < len(gone) < len(inside) and not any((*folder.glob(_PARTIALS), *(folder / OUT).rglob(_PARTIALS))):
         found, remedy = say("计票以后移走或删去了，结果里仍有它的票"), say("不该计的，重新计票；该计的，放回原处")
         yield from (warning("T698", name, found, remedy) for name in gone)
 

@@ -95,7 +95,7 @@ def test_votes_below_a_gap_are_said_not_to_count(lines: str, tmp_path: Path) -> 
     assert "“钱夏至" in below_one_team(tmp_path, lines).partition("T887")[2]
 
 
-@pytest.mark.parametrize("lines", ["监票人|江月明||2", "计票组1", "过半数11票", "另选他人|无", "江月明 2027年1月3日"])
+@pytest.mark.parametrize("lines", ["监票人|江月明||2", "计票组1", "过半数11票", "另选他人|无", "江月明||1|月|3|日"])
 def test_other_lines_name_nobody(lines: str, tmp_path: Path) -> None:
     assert "T887" not in below_one_team(tmp_path, lines)
 
@@ -104,6 +104,20 @@ def test_other_lines_name_nobody(lines: str, tmp_path: Path) -> None:
 def test_a_figure_that_another_team_has_too(label: str, said: bool, tmp_path: Path) -> None:
     first = [*a_team("第一组", (19, 17, 8, 2, 6), HEADINGS[0], LISTS["two columns"], numbers_first=True), []]
     assert ("T887" in below_one_team(tmp_path, f"{label};钱夏至|6", HEADINGS[0], first)) == said
+
+
+@pytest.mark.parametrize(
+    ("line", "said"),
+    [
+        ("另选他人：张伟获6票、冯小雪2票", False),
+        ("另选他人：张伟获9票、冯小雪2票", True),
+        ("合计：张伟9票、冯小雪5票", False),
+    ],
+)
+def test_a_sentence_that_repeats_what_was_read(line: str, said: bool, tmp_path: Path) -> None:
+    listed = "另选他人 得票 单位|张伟 {} 王家村|冯小雪 2 李庄村"
+    first = [*a_team("第一组", (19, 17, 8, 2, 6), HEADINGS[0], listed, numbers_first=True), []]
+    assert ("T887" in below_one_team(tmp_path, line, HEADINGS[0], first)) == said
 
 
 def test_a_name_that_the_team_beside_has_in_the_same_row(tmp_path: Path) -> None:

@@ -2,14 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterable, Iterator, Sequence
+from collections import Counter
+from collections.abc import Collection, Container, Iterable, Iterator, Sequence
 from functools import cache
-from itertools import dropwhile, islice
-from string import digits
+from itertools import islice, takewhile
 
 import numpy as np
 
 from tally.ballots.layouts.layout import kind_of
+from tally.ballots.notes.unread_votes import VOTES, UnreadVotes
 from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile, Tallied
 from tally.domain.election import Contest
@@ -26,11 +27,10 @@ _WORDS = 5_000
 _LONGEST = 200  # characters of a cell that are looked through
 _LABEL = regex(r"\s*(?:[党纪]工?委(?:委员)?的?|[一二三四\d][、.])?另选")
 _OTHER_LABEL = regex("(另提|其[他它]|票外)人选|非候选人|候选人以外")  # only beside votes do these mean the same
-_VOTES = regex(r"[1-9]\d{0,2}票?|正[正 ]*[止下丅丁T一]?")
 _WITH_VOTES = regex(r"([一-鿿·]{2,12}?)(?:同志)?[\s:：(（]*得?票?\s*(?:([1-9]\d{0,2})(?![\d.号年月日张名人])|$)")
 _BEFORE_A_NAME = regex(r"另选(?:他?人员?)?|[及和与](?=[一-鿿]{2})")
 _OF_VOTES, _NO_NAME = regex(r"\d\s*票|得票|另选"), regex("[票组数选]")  # 计票组 begins with a surname
-_OVER_VOTES = regex("得?票数?")
+_VERBS = "各获共计以为仅"  # between a name and its votes
 _IN_ALL = regex("合计|汇总|统计|总计|全场")
 _A_FEW = 3  # names
 _A_NOTE = 8  # cells: a sheet with so few is no list of people with their ages
@@ -65,19 +65,18 @@ def stray_names(
     cells = np.argwhere(names[grid.codes])[:_MOST].tolist() if names.any() else ()
     below = min(grid.rows_with(lambda text: "另选" in text, grid.rows) if here else (), default=grid.rows)
     listed = cache(lambda: _columns_of(grid, printed))
-    approving = cache(lambda: _columns_read(grid, here))
+    unread = UnreadVotes(grid, here)
     for column, row in cells:
         in_line = bool(here) and column in listed()  # under the candidates, wherever their figures stand
         if here and _was_read(grid, row, column, here, in_line=in_line):
             continue
         name = grid.text(row, column).strip()
         announced = "另选" in name or _is_announced(grid, row, column)
-        votes = _has_votes(grid, row, column, wide=row >= below or in_line)
+        votes = unread.behind(row, column, wide=row >= below or in_line)
         if not is_remark(grid.text(row, column - 1)):  # a signature may stand beside another team's figures
             labelled = any(_LABEL.match(text) or _OTHER_LABEL.match(text) for text in grid.row_texts(row)[:column])
-            places = [*((row, at) for at in (approving() if in_line else ())), *[(row + 1, column)] * labelled]
-            votes |= any(_VOTES.fullmatch(grid.text(*at).strip()) for at in places)
-            votes |= bool(here or announced) and _has_headed_votes(grid, row, column)
+            votes |= (in_line and unread.under_approvals(row)) or (labelled and unread.at(row + 1, column))
+            votes |= bool(here or announced) and unread.headed(row, column)
             announced |= labelled and votes
         if name_key(name) in printed and not (announced or (here and name_key(name) in foreign)):
             continue
@@ -98,13 +97,18 @@ def _is_announced(grid: Grid, row: int, column: int) -> bool:
     return any(_LABEL.match(label) and not is_remark(label) for label in labels)
 
 
-def _has_headed_votes(grid: Grid, row: int, column: int) -> bool:
-    """Whether a figure near a name, on either side, stands under a heading such as 得票."""
-    for at in range(max(column - 1, 0), column + _A_FEW + 1):
-        upwards = [grid.text(row - up, at).strip() for up in range(_A_NOTE)]
-        if _VOTES.fullmatch(upwards[0]) and _OVER_VOTES.fullmatch(next(dropwhile(_VOTES.fullmatch, upwards), "")):
-            return True
-    return False
+def _figures_by_name(piles: Sequence[AnyPile]) -> dict[str, set[int]]:
+    """Return for all who are written in the figures that a sentence may repeat: a team's, a namesake's, the sums."""
+    figures = {name_key(key): set[int]() for pile in piles for key in keys_written(pile)}
+    sums = Counter[tuple[str, ...]]()
+    for pile in (pile for pile in piles if isinstance(pile, Tallied)):
+        for key, votes in pile.count.write_ins.items():
+            name = name_key(key)
+            sums.update({(name, pile.contest): votes, (name, pile.contest, key): votes})
+            figures[name].add(votes)
+    for (name, *_), votes in sums.items():
+        figures[name].add(votes)
+    return figures
 
 
 def _is_a_name(text: str) -> bool:
@@ -117,41 +121,42 @@ def _columns_of(grid: Grid, printed: Container[str]) -> set[int]:
     return {*np.flatnonzero(named[grid.codes].sum(axis=1) > 1).tolist()}
 
 
-def _columns_read(grid: Grid, piles: Sequence[Tallied]) -> list[int]:
-    """Return the columns from which approvals were read."""
-    read = {where.rstrip(digits) for one in piles for (_, kind), where in one.places.items() if kind == "approve"}
-    return [at for at in range(grid.columns) if grid.place(0, at).rstrip(digits) in read]
-
-
 def _in_one_cell(
-    grid: Grid, piles: Sequence[AnyPile], here: Sequence[Tallied], printed: Container[str], quoted: str
+    grid: Grid, piles: Sequence[AnyPile], here: Sequence[Tallied], printed: Collection[str], quoted: str
 ) -> Iterator[Problem]:
     """Warn of people who stand in one cell with their votes, or with the word 另选."""
     tallied = any(isinstance(pile, Tallied) for pile in piles) and (here or grid.filled() <= _A_NOTE)
     if not piles or not (tallied or "另选" in grid.sheet or announces(grid)):
         return
-    known = {key for pile in piles for key in keys_written(pile)}
+    known = _figures_by_name(piles)
+    told = {*known, *printed}
 
     def people(text: str) -> list[tuple[str, str]]:
         found = _WITH_VOTES.findall(_BEFORE_A_NAME.sub("、", text[:_LONGEST]))
-        return [(name, votes) for name, votes in found if _is_a_name(name) and name not in printed]
+        bare = ((name[:-1] if name[-1] in _VERBS and name[:-1] in told else name, votes) for name, votes in found)
+        return [(name, votes) for name, votes in bare if _is_a_name(name) and name not in printed]
 
-    def is_open(name: str, votes: str) -> bool:
-        read = [pile.count.write_ins.get(name, 0) for pile in here]
-        return name not in known or (bool(here) and votes != str(sum(read))) or (len(here) > 1 and not all(read))
+    def is_open(name: str, votes: str, text: str) -> bool:
+        return name not in known or (bool(here) and int(votes) not in known[name] and not _IN_ALL.search(text))
 
     several = grid.told(lambda text: len(text) > _A_FEW and ("另选" in text or any(votes for _, votes in people(text))))
     for column, row in np.argwhere(several[grid.codes])[:_MOST].tolist() if several.any() else ():
         text, beside = grid.text(row, column), grid.text(row, column + 1).strip()
         entries = people(text)
-        if len(entries) == 1 and not entries[0][1] and _VOTES.fullmatch(beside) and _LABEL.match(text):
+        if (
+            len(entries) == 1
+            and not entries[0][1]
+            and VOTES.fullmatch(beside)
+            and beside[0].isdecimal()
+            and _LABEL.match(text)
+        ):
             entries = [(entries[0][0], beside.removesuffix("票"))]
         elif (len(entries) < 2 and f"{grid.address(row, column)}“" in quoted) or not (
             _OF_VOTES.search(text) or _is_announced(grid, row, column)
         ):
             continue
         if not any(grid.place(row, column + 1) in pile.places.values() for pile in here):
-            names = (name for name, votes in entries if votes and is_open(name, votes))
+            names = (name for name, votes in entries if votes and is_open(name, votes, text))
             yield from (_not_counted(grid.place(row, column), name) for name in islice(names, 1))
 
 
@@ -176,15 +181,6 @@ def _of_another_ballot(grid: Grid, standing: Sequence[set[str]]) -> set[str]:
     return set.union(*standing).difference(*listed)
 
 
-def _has_votes(grid: Grid, row: int, column: int, *, wide: bool) -> bool:
-    """Whether a figure or strokes follow a name; in a `wide` table a unit may stand between."""
-    sideways = any("票" in grid.text(row + 1, at) for at in (column - 1, *range(min(column, _A_FEW))))
-    beside = [grid.text(row, column + 1), grid.text(row + 1, column) if sideways else ""]
-    if wide and not any(map(is_remark, grid.row_texts(row)[:column])):
-        beside += grid.row_texts(row)[column + 2 :]
-    return any(_VOTES.fullmatch(text.strip()) for text in beside)
-
-
 def _was_read(grid: Grid, row: int, column: int, piles: Sequence[Tallied], *, in_line: bool) -> bool:
     """Whether the figure in a name's row was read, or only repeats all that were. `in_line` with the candidates it
     may be that of a team which has none for this name, and happen to be the same."""
@@ -199,7 +195,8 @@ def _was_read(grid: Grid, row: int, column: int, piles: Sequence[Tallied], *, in
     lacking = in_line and len({id(pile) for pile, _ in own}) < sum(
         pile.contest == own[0][0].contest for pile in piles if own
     )
-    its_own |= lacking and not any(_IN_ALL.search(text) for up in range(3) for text in grid.row_texts(max(row - up, 0)))
+    upwards = takewhile(bool, ("".join(grid.row_texts(at)) for at in range(row, -1, -1)[:_A_NOTE]))
+    its_own |= lacking and not any(map(_IN_ALL.search, upwards))
     return (beside == str(total) and not its_own) or not line.isdisjoint(read)
 
 

@@ -321,7 +321,7 @@ def _count_columns(
             if stretch.batch is None:
                 refused = True
             else:
-                part = _count_batch(election, stretch.batch, Numbers(), rulings, problems, part=not file.is_short)
+                part = _count_batch(election, stretch.batch, Numbers(), rulings, problems, part=not block.entire)
                 parts.append(replace(part, unmarked=stretch.unmarked, tail=stretch.tail))
                 whole.append(stretch.whole)
                 texts += stretch.texts

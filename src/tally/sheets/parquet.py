@@ -40,7 +40,8 @@ MOST_FOOT = 1 << 26  # bytes
 class Block:
     """Row groups `first` to `last` (not included) of a file, beginning with its row `row` (from nought).
 
-    Nothing of it stands at or after the byte `end`; None where all of the file has to be there.
+    Nothing of it stands at or after the byte `end`; None where all of the file has to be there. A short file is one
+    `entire` block: whoever cuts says so, and every process then reads it alike.
     """
 
     first: int
@@ -48,6 +49,7 @@ class Block:
     row: int
     rows: int
     end: int | None = None
+    entire: bool = False
 
 
 @frozen
@@ -118,7 +120,7 @@ class ColumnFile:
                 blocks.append(Block(first, at + 1, row, rows, self._end(at)))
                 first, row, rows = at + 1, row + rows, 0
         if rows or not blocks:
-            blocks.append(Block(first, len(self._groups), row, rows))
+            blocks.append(Block(first, len(self._groups), row, rows, entire=self.is_short))
         return tuple(blocks)
 
     def _end(self, last: int) -> int | None:

@@ -62,16 +62,16 @@ def read_block(
     Problems: T621 a column of a wrong type, T622 a missing value, T623 a number that is no code, and those of sheets.
     """
     row = block.row
-    for stretch in [all_rows(file)] if file.is_short and file.rows else file.stretches(block):
-        plain = None if texts or file.is_short else _plain(file, stretch, contest, method, headings)
-        yield plain or _of_sheet(_through_sheet(file, stretch, row, contest, method, headings)[0])
+    for stretch in [all_rows(file)] if block.entire and file.rows else file.stretches(block):
+        plain = None if texts or block.entire else _plain(file, stretch, contest, method, headings)
+        yield plain or _of_sheet(_through_sheet(file, stretch, row, contest, method, headings, entire=block.entire)[0])
         row += stretch.num_rows
 
 
 def read_whole(file: ColumnFile, contest: Contest, method: Method, *, doubles: bool = False) -> tuple[Sheet, Grid]:
     """Return a whole file as one pile, and as the grid that it was read from; raises `Problems` (`read_head`)."""
     headings = read_head(file, contest)
-    return _through_sheet(file, all_rows(file), 0, contest, method, headings, doubles=doubles)
+    return _through_sheet(file, all_rows(file), 0, contest, method, headings, doubles=doubles, entire=file.is_short)
 
 
 def _plain(file: ColumnFile, stretch: Any, contest: Contest, method: Method, headings: Headings) -> Stretch | None:
@@ -114,6 +114,7 @@ def _through_sheet(
     headings: Headings,
     *,
     doubles: bool = False,
+    entire: bool = False,
 ) -> tuple[Sheet, Grid]:
     """Read rows of a file, the first of them its row `row`, as a sheet, and the grid of it."""
     coded = tuple(column for column in headings.candidates if is_coded(stretch.column(column)))
@@ -121,7 +122,7 @@ def _through_sheet(
     problems = _unfit(grid, stretch, headings)
     if problems:
         return Sheet(None, tuple(problems)), grid
-    read = read_matrix(grid, contest, method, file.shown, doubles=doubles, stretch=True, entire=file.is_short)
+    read = read_matrix(grid, contest, method, file.shown, doubles=doubles, stretch=True, entire=entire)
     if read.batch is None:
         return read, grid
     piles = [Pile(contest, read.batch)]

@@ -53,7 +53,8 @@ def counted(folder: Path, headings: str, listed: str, first: int, gap: int, *, n
     run = tally("count", "票.xlsx", "--json", cwd=folder)
     if run.status == 1 or "T887" in run.err:
         return "said"
-    return sum(one["approve"] for one in json.loads(run.out)["contests"][0]["write_ins"])
+    written_in = json.loads(run.out)["contests"][0]["write_ins"]
+    return sum(one["approve"] for one in written_in if one["name"] == "钱夏至")
 
 
 @pytest.mark.parametrize("listed", LISTS)
@@ -135,3 +136,9 @@ def test_an_option_for_others_that_is_not_ticked(tmp_path: Path) -> None:
     a_workbook(tmp_path / "票.xlsx", {"党委委员": rows})
     run = tally("count", "票.xlsx", cwd=tmp_path)
     assert ("有效票10张" in run.out, "false" in (run.out + run.err).lower()) == (True, False), run.err
+
+
+@pytest.mark.parametrize("numbers_first", [False, True])
+def test_a_table_that_begins_under_the_running_numbers(numbers_first: bool, tmp_path: Path) -> None:
+    headings = "序号 姓名 赞成 不赞成 弃权"
+    assert counted(tmp_path, headings, LISTS["with a unit"], 11, 1, numbers_first=numbers_first) == 23

@@ -272,3 +272,14 @@ def test_empty_fields_to_the_last_column_are_no_headings(tmp_path: Path) -> None
     (tmp_path / "a.csv").write_text(f"票号,甲一{',' * 16_382}\n1,○{',' * 16_382}\n", "utf-8")
     book = open_workbook(tmp_path / "a.csv", "a.csv")
     assert book.grid(book.sheet_names[0]).columns == 2
+
+
+@pytest.mark.parametrize("suffix", [".xlsx", ".csv"])
+def test_the_widest_sheet_that_is_read(suffix: str, tmp_path: Path) -> None:
+    path, row = tmp_path / f"a{suffix}", ["○"] * 4096
+    if suffix == ".csv":
+        path.write_text(",".join(row), "utf-8")
+    else:
+        a_workbook(path, {SHEET: [row]})
+    book = open_workbook(path, path.name)
+    assert book.grid(book.sheet_names[0]).columns == 4096

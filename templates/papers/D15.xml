@@ -7,7 +7,7 @@
 {{ upward.present(paper) }}
 <p role="section">{{ _("二、投票情况") }}</p>
 {% for vote in paper.votes %}
-{% for sentence in vote.ballots.values() %}
+{% for sentence in vote.ballots.values() | list + vote.reduced | list %}
 <p>{{ sentence }}</p>
 {% endfor %}
 {% endfor %}

@@ -64,7 +64,7 @@ def is_plenary(record: Part) -> bool:
 @frozen
 class VoteView:
     """One vote: its `stage` if it is not the first formal one, who came, and what became of the
-    ballots, contest by contest."""
+    ballots, contest by contest. `reduced` tells of the seats that were given up after it, if it is not the last."""
 
     day: str
     stage: str
@@ -72,6 +72,7 @@ class VoteView:
     present: sentences.Figure
     percent: str
     ballots: Mapping[str, str]
+    reduced: tuple[str, ...]
 
 
 def vote_views(record: Part, text: Text) -> tuple[VoteView, ...]:
@@ -93,9 +94,18 @@ def vote_views(record: Part, text: Text) -> tuple[VoteView, ...]:
                     for contest in vote["contests"]
                     if attendance_words.held(contest)
                 },
+                reduced=() if vote is record else tuple(map(text, _reductions(vote))),
             )
         )
     return tuple(shown)
+
+
+def _reductions(vote: Part) -> Iterator[Message]:
+    """Yield which bodies an earlier vote completed with seats to spare: only a decision to reduce them does (W9)."""
+    for contest in vote["contests"] if vote["election"]["stage"] != "preliminary" else ():
+        if contest["outcome"]["status"] == "complete" and (elected := len(contest["elected"])) < contest["seats"]:
+            figures = {"office": contest["office"], "seats": contest["seats"], "elected": elected}
+            yield say("{office}：应选{seats}名，当选{elected}名；经决定减少名额，其余的不再选举。", **figures)
 
 
 def _labels(votes: Sequence[Part]) -> Iterator[Message]:

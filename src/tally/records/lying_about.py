@@ -9,6 +9,7 @@ import os
 from collections.abc import Callable, Collection, Container, Iterable, Iterator, Sequence
 from contextlib import suppress
 from filecmp import cmp
+from itertools import filterfalse
 from pathlib import Path
 
 from tally.ballots.files.paths import SUFFIXES
@@ -29,6 +30,8 @@ _WRITTEN = ("ballots.csv", "ballots-shuffled.csv", "proof.xlsx", "audit-sample.x
 _OF_THE_PROGRAM = ("README.md", *(f"{OUT}/{name}" for name in _WRITTEN))
 _AN_ENDING, _ANOTHER_KIND = regex(r"(?i)xlsx|[.。](xls|csv|ods)"), regex(r"\.[A-Za-z]\w{1,4}")
 _FORMS = ("D7-", "D8-", "D9-", "KIT-")
+_OF_SLIPS = ("recommend.toml", "appraise.toml")  # beside these lie the slips of an earlier step
+_OF_THE_SOURCE = regex(r"src|tests|docs|scripts|templates|sample_ballots|[A-Z]+\.md")
 _MOST_ROOMS, _MOST_TEXTS = 64, 32  # the folder may be somebody's desktop, and the hall waits
 
 
@@ -53,7 +56,9 @@ def rooms(folder: Path) -> list[Path]:
 
 
 def is_another(room: Path, folder: Path) -> bool:
-    """Whether a folder holds another election than the one in `folder`."""
+    """Whether a folder holds another election than the one in `folder`, or a recommendation or an appraisal."""
+    if any((room / name).exists() for name in _OF_SLIPS):
+        return True
     return (room / ELECTION).exists() and not cmp(room / ELECTION, folder / ELECTION, shallow=False)
 
 
@@ -114,7 +119,10 @@ def misnamed_workbooks(homes: Iterable[Path], counted: Collection[Path]) -> list
 def _within(room: Path, *, folders: bool = False) -> list[Path]:
     with suppress(OSError), os.scandir(room) as entries:
         wanted = (one for one in entries if (one.is_dir() if folders else one.is_file()))
-        return sorted(room / one.name for one in wanted if one.name[0] not in "~.")
+        names = [one.name for one in wanted if one.name[0] not in "~."]
+        if (room / "src" / "tally").is_dir():  # a first workbook is tried where the program was unpacked
+            names = [*filterfalse(_OF_THE_SOURCE.fullmatch, names)]
+        return sorted(room / name for name in names)
     return []
 
 

@@ -90,6 +90,9 @@ def below_one_team(folder: Path, lines: str, headings: str = HEADINGS[1], before
         "得票|另选他人;12|钱夏至",
         "|非候选人|单位|得票;|钱夏至|东村|12",
         "另选他人|钱夏至|冯小雪|高雨水;第二组|12|3|2",
+        "其他|钱夏至|冯小雪|高雨水;第二组|12|3|2",
+        "自选人|钱夏至|冯小雪;|12|3",
+        "钱夏至 12",
     ],
 )
 def test_votes_below_a_gap_are_said_not_to_count(lines: str, tmp_path: Path) -> None:
@@ -99,6 +102,13 @@ def test_votes_below_a_gap_are_said_not_to_count(lines: str, tmp_path: Path) -> 
 @pytest.mark.parametrize("lines", ["监票人|江月明||2", "计票组1", "过半数11票", "另选他人|无", "江月明||1|月|3|日"])
 def test_other_lines_name_nobody(lines: str, tmp_path: Path) -> None:
     assert "T887" not in below_one_team(tmp_path, lines)
+
+
+@pytest.mark.parametrize(("line", "said"), [("钱夏至 10", True), ("钱夏至：10", True), ("应到 20", False)])
+def test_a_name_and_a_figure_alone_on_another_sheet(line: str, said: bool, tmp_path: Path) -> None:
+    team = a_team("第二组", (18, 16, 7, 3, 0), HEADINGS[0], "", numbers_first=True)
+    a_workbook(a_folder(tmp_path, present=20) / "票.xlsx", {"党委委员": team, "Sheet2": [[line]]})
+    assert ("T887" in tally("count", "票.xlsx", cwd=tmp_path).err) == said
 
 
 @pytest.mark.parametrize(("label", "said"), [("另选他人|得票", True), ("另选他人合计|得票", False)])

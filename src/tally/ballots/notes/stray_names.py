@@ -26,10 +26,11 @@ _MOST = 600  # names of a sheet that are looked at
 _WORDS = 5_000
 _LONGEST = 200  # characters of a cell that are looked through
 _LABEL = regex(r"\s*(?:[党纪]工?委(?:委员)?的?|[一二三四\d][、.])?另选")
-_OTHER_LABEL = regex("(另提|其[他它]|票外)人选|非候选人|候选人以外")  # only beside votes do these mean the same
+_OTHER_LABEL = regex("(另提|其[他它]|票外)人选|自选人|非候选人|候选人以外")  # only beside votes do these mean the same
 _WITH_VOTES = regex(r"([一-鿿·]{2,12}?)(?:同志)?[\s:：(（]*得?票?\s*(?:([1-9]\d{0,2})(?![\d.号年月日张名人])|$)")
 _BEFORE_A_NAME = regex(r"另选(?:他?人员?)?|[及和与](?=[一-鿿]{2})")
 _OF_VOTES, _NO_NAME = regex(r"\d\s*票|得票|另选"), regex("[票组数选]")  # 计票组 begins with a surname
+_A_LINE = regex(r"\s*[一-鿿]{2,4}[\s:：]*[1-9]\d{0,2}\s*")  # 某某 10, and nothing else
 _VERBS = "各获共计以为仅"  # between a name and its votes
 _IN_ALL = regex("合计|汇总|统计|总计|全场")
 _A_FEW = 3  # names
@@ -75,7 +76,8 @@ def stray_names(
         votes = unread.behind(row, column, wide=row >= below or in_line)
         if not is_remark(grid.text(row, column - 1)):  # a signature may stand beside another team's figures
             labelled = any(_LABEL.match(text) or _OTHER_LABEL.match(text) for text in grid.row_texts(row)[:column])
-            votes |= (in_line and unread.under_approvals(row)) or (labelled and unread.at(row + 1, column))
+            across = labelled or (bool(here) and not any(map(is_remark, grid.row_texts(row)[:column])))
+            votes |= (in_line and unread.under_approvals(row)) or (across and unread.at(row + 1, column))
             votes |= bool(here or announced) and unread.headed(row, column)
             announced |= labelled and votes
         if name_key(name) in printed and not (announced or (here and name_key(name) in foreign)):
@@ -152,7 +154,7 @@ def _in_one_cell(
         ):
             entries = [(entries[0][0], beside.removesuffix("票"))]
         elif (len(entries) < 2 and f"{grid.address(row, column)}“" in quoted) or not (
-            _OF_VOTES.search(text) or _is_announced(grid, row, column)
+            _OF_VOTES.search(text) or _is_announced(grid, row, column) or (tallied and _A_LINE.fullmatch(text))
         ):
             continue
         if not any(grid.place(row, column + 1) in pile.places.values() for pile in here):

@@ -27,7 +27,8 @@ from tally.ballots.by_hand.results import (
 )
 from tally.ballots.headings import COVER
 from tally.ballots.notes.own_words import most_ballots
-from tally.ballots.notes.stray_names import keys_written, stray_names
+from tally.ballots.notes.stray_names import stray_names
+from tally.ballots.notes.write_in_labels import keys_written
 from tally.ballots.other_team import not_added, teams_named
 from tally.ballots.unfollowed.routine_words import HELP
 from tally.domain.ballot import Batch

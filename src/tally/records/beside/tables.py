@@ -25,7 +25,8 @@ from tally.ballots.notes.other_seats import other_seats_in
 from tally.ballots.notes.own_words import headless
 from tally.ballots.notes.registers import unread_register
 from tally.ballots.notes.spread_notes import spread_notes
-from tally.ballots.notes.stray_names import announces, stray_names
+from tally.ballots.notes.stray_names import stray_names
+from tally.ballots.notes.write_in_labels import announces
 from tally.ballots.remarks import Pile, notes_aside
 from tally.ballots.unfollowed.pointed_notes import of_a_ballot
 from tally.ballots.unfollowed.unread_words import OTHER_PAPERS, of_votes

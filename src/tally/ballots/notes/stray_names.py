@@ -76,8 +76,9 @@ def stray_names(
         if not is_remark(grid.text(row, column - 1)):  # a signature may stand beside another team's figures
             before = grid.row_texts(row)[:column]
             labelled = any(LABEL.match(text) or _OTHER_LABEL.match(text) for text in before)
-            across = labelled or (bool(here) and not any(map(is_remark, before)))
-            votes |= (in_line and unread.under_approvals(row)) or (across and unread.at(row + 1, column))
+            if unread.at(row + 1, column):
+                votes |= labelled or (bool(here) and not any(map(is_remark, before)) and unread.is_whole_row(row + 1))
+            votes |= in_line and unread.under_approvals(row)
             votes |= bool(here or announced) and unread.headed(row, column)
             announced |= labelled and votes
         if name_key(name) in printed and not (announced or (here and name_key(name) in foreign)):

@@ -46,6 +46,10 @@ class UnreadVotes:
                 return True
         return False
 
+    def is_whole_row(self, row: int) -> bool:
+        """Whether nothing in a row was read: else a name over it heads a column, as a team's counter may."""
+        return self._read.keys().isdisjoint(self._grid.place(row, at) for at in range(self._grid.columns))
+
     def under_approvals(self, row: int) -> bool:
         """Whether a row has some in a column from which approvals were read."""
         return any(self.at(row, at) for at in self._approving)

@@ -18,6 +18,7 @@ from tally.domain.problem import Problem, Problems, error, errors_among, refuse,
 
 if TYPE_CHECKING:
     from tally.ballots.inspection.contests_seen import ContestSeen
+    from tally.domain.legend import Legend
     from tally.sheets.paths import SheetPath
 
 _PART_THEM = say("党委、纪委的候选人在一张表里的，分成两张工作表，叫“党委委员”“纪委委员”，--seats 各写一个数")
@@ -32,6 +33,7 @@ class Line:
     present: int | None = None
     legend: str | None = None
     others: Sequence[tuple[str, object]] = ()  # options with their values
+    typed: str | None = None
 
     def with_seats(self, seats: Sequence[int]) -> str:
         """Return the whole line."""
@@ -39,13 +41,13 @@ class Line:
         files = " ".join(option + argument(path) for path in self.paths)
         options = {"seats": ",".join(map(str, seats)), "present": self.present, "legend": self.legend}
         said = [f" --{name} {value}" for name, value in options.items() if value]
-        said += (f" --{name} {argument(str(value))}" for name, value in self.others if value)
+        said += (f" --{name} {argument(str(value))}" for name, value in (("typed", self.typed), *self.others) if value)
         return f"tally {self.to} {files}{''.join(said)}"
 
 
 @frozen
 class BallotsAlone:
-    """The files, the contests in them in order, how many each elects, and the legend of the signs on the ballots;
+    """The files, the contests in them in order, how many each elects, and the legend by name and as `signs`;
     `doubts` about what was told from them are for whoever counts or makes the folder, and so is the word on
     candidates who were `inferred` from the names on the ballots."""
 
@@ -53,6 +55,7 @@ class BallotsAlone:
     contests: Sequence[ContestSeen]
     seats: Sequence[int]
     legend: str
+    signs: Legend
     doubts: Sequence[Problem]
     inferred: Sequence[Message]
 
@@ -84,11 +87,13 @@ def ballots_alone(
     )
     from tally.ballots.inspection.files_seen import inspect_file
     from tally.ballots.inspection.unsure_people import inferred_people, unsure_people
+    from tally.cli.typed_option import with_typed
     from tally.counting.trial import trial_election
     from tally.domain.bodies import BODIES
     from tally.domain.legend import L1
     from tally.records.beside.other_candidates import lists_beside
 
+    legend = with_typed(line.legend, line.typed)
     refuse(_parted_by_spaces(line, seats))
     files, problems = find_any_files(line.paths)
     refuse(still_open(files, Path()))
@@ -109,14 +114,14 @@ def ballots_alone(
         raise Problems([_seats_missing(line, contests, seats, offices_without_ballots(seen))])
     refuse(_in_the_other_order(line, contests, seats))
     signs = signs_seen(parts)
-    if line.legend is None and "√" in signs and "○" not in signs:
+    if line.legend is None and "√" in signs and "○" not in signs and "√" not in legend.meanings:
         raise Problems([_other_signs(line, seats)])
     doubts = [one for contest in contests for one in unsure_people(contest, parts, line.paths[0])]
     election = trial_election(contests, seats, L1, None, date.today())
     doubts += lists_beside((one.file for one in files if isinstance(one.file, Path)), election)
     doubts = [*_taken_as_one(line, contests, seats), *doubts]
     inferred = [one for contest in contests for one in inferred_people(contest, parts)]
-    return BallotsAlone(files, contests, seats, line.legend or "L1", doubts, inferred)
+    return BallotsAlone(files, contests, seats, line.legend or "L1", legend, doubts, inferred)
 
 
 def _taken_as_one(line: Line, contests: Sequence[ContestSeen], seats: Sequence[int]) -> list[Problem]:
@@ -198,8 +203,6 @@ def _seats_missing(
 def _other_signs(line: Line, seats: Sequence[int]) -> Problem:
     found = say("选票上画的是√，没有○")
     remedy = say("选举办法规定赞成画√的，输入：{line} --legend L2", line=line.with_seats(seats))
-    typist = say(
-        "票上画的是○、录入员录成了√的，试算照下面写，建目录时写 --legend L1，再加一行 {line}",
-        line='[input] typed = { "√" = "○" }',
-    )
+    typed = replace(line, typed=",".join(filter(None, (line.typed, "√=○")))).with_seats(seats)
+    typist = say("票上画的是○、录入员录成了√的，输入：{line}", line=typed)
     return error("T126", line.paths[0], found, say("{first}；{then}", first=typist, then=remedy))

@@ -62,9 +62,16 @@ LegendOption = Annotated[
     str | None,
     typer.Option("--legend", metavar="L1|L2|L3", help="和 --seats 合用：画票符号（默认 L1：○×）", show_default=False),
 ]
+Typed = Annotated[
+    str | None,
+    typer.Option(
+        "--typed", metavar="1=○,0=×", help="和 --seats 合用：录入员用的记号，各代替选票上的哪个符号", show_default=False
+    ),
+]
 Resume = Annotated[bool, typer.Option("--resume", help="与 --all 合用：没有变化的不重计")]
 IsPartial = Annotated[bool, typer.Option("--partial", help="只计一个计票点，结果由 tally merge 合并")]
 Place = Annotated[str | None, typer.Option("--place", help="计票点名称", metavar="NAME", show_default=False)]
+_OF_A_TRIAL = ("--seats", "--present", "--legend", "--typed")
 MOST_WORKERS = 256
 _NAMED = 12  # files
 FORBIDDEN = frozenset('/\\:*?"<>|\0\n\r\t')
@@ -87,6 +94,7 @@ def command(
     seats: SeatsOption = None,
     present: Present = None,
     legend: LegendOption = None,
+    typed: Typed = None,
     collected: Collected = None,
 ) -> None:
     """计票：读入选票，核对人数和差额，得出每名候选人的票数和当选人，写出 out/result.json。
@@ -123,7 +131,9 @@ def command(
         place = check_place(place if partial else None)
     check_legend(legend)
     engine = engine_of(workers, cluster)
-    of_a_trial = "--seats" if seats else "--present" if present else "--legend" if legend else ""
+    of_a_trial = next(
+        (option for option, value in zip(_OF_A_TRIAL, (seats, present, legend, typed), strict=True) if value), ""
+    )
     if all_ is not None and of_a_trial:
         raise MisuseError(say("只在没有选举目录时写；这里有 {file}，以它为准", file="election.toml"), of_a_trial)
     if all_ is not None:
@@ -147,7 +157,7 @@ def command(
             raise
         from tally.cli.trial import try_count
 
-        try_count(console, paths, second or [], places, present, legend, engine, missing, collected)
+        try_count(console, paths, second or [], places, present, legend, engine, missing, collected, typed)
         return
     if of_a_trial:
         raise MisuseError(say("只在没有选举目录时写；这里有 {file}，以它为准", file=file), of_a_trial)

@@ -46,6 +46,10 @@ Seats = Annotated[
 LegendOption = Annotated[
     str | None, typer.Option("--legend", metavar="L1|L2|L3", help="画票符号（默认 L1：○×）", show_default=False)
 ]
+Typed = Annotated[
+    str | None,
+    typer.Option("--typed", metavar="1=○,0=×", help="录入员用的记号，各代替选票上的哪个符号", show_default=False),
+]
 
 
 @with_console
@@ -59,6 +63,7 @@ def command(
     present: Present = None,
     seats: Seats = None,
     legend: LegendOption = None,
+    typed: Typed = None,
 ) -> None:
     """新建选举目录：election.toml、候选人名单、班子名单和说明。在终端里缺什么问什么，每一问也是一个选项。
 
@@ -70,18 +75,20 @@ def command(
     """
     from tally.ballots.files.unread_files import unread_rulings
     from tally.cli.ballots_alone import Line, ballots_alone
+    from tally.cli.typed_option import with_typed
     from tally.desk.starter import write_starter
     from tally.documents.scaffold import scaffold, write_scaffold
     from tally.domain.bodies import BODIES
     from tally.records.beside.superseded import note_made
 
     check_legend(legend)
+    own_signs = with_typed(legend, typed).typed
     if from_ and Path(folder).is_file():
         raise MisuseError(say("先写新建的目录，再写录入表：tally init 柳溪镇 --from {file}", file=argument(from_[0])))
     directory, given = Path(folder), None if seats is None else seats_of(seats)
     others = (("entitled", entitled), ("congress", congress), ("title", title))
     found = (
-        ballots_alone(console, Line(f"init {argument(folder)}", from_, present, legend, others), given)
+        ballots_alone(console, Line(f"init {argument(folder)}", from_, present, legend, others, typed), given)
         if from_
         else None
     )
@@ -93,6 +100,7 @@ def command(
         election,
         contests=_contests(found) if found else tuple(_with_seats(console, BODIES, given)),
         legend=found.legend if found else legend or "L1",
+        typed=own_signs,
         several_files=found is not None and found.in_piles,
     )
     rulings, behind = _rulings(copies.values()), []

@@ -11,7 +11,6 @@ from pathlib import Path
 from tally.cli.ballots_alone import BallotsAlone
 from tally.counting.trial import trial_election
 from tally.documents.scaffold import NewElection
-from tally.domain.legend import LEGENDS
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems
 from tally.records.beside.notes import hand_counts_left_behind, notes_left_behind, teams_left_behind
@@ -46,7 +45,7 @@ def _as_a_trial_would(found: BallotsAlone, new: NewElection, known: Sequence[Pat
         return
     present = None if new.from_rows else new.present
     trial = trial_election(
-        found.contests, found.seats, LEGENDS[found.legend], present, date.today(), several_files=found.in_piles
+        found.contests, found.seats, found.signs, present, date.today(), several_files=found.in_piles
     )
     trial = replace(trial, attendance=replace(trial.attendance, entitled=new.entitled))
     told = {path.resolve() for path in known}

@@ -14,9 +14,9 @@ from tally.cli.collected import numbers_collected
 from tally.cli.console import Console
 from tally.cli.progress import bar
 from tally.cli.result import NEEDS_PEOPLE, show_unused
+from tally.cli.typed_option import options_in
 from tally.domain.ballot import VoidReason
 from tally.domain.command_line import argument
-from tally.domain.legend import LEGENDS
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error, refuse, warning
 
@@ -44,6 +44,7 @@ def try_count(
     engine: Engine,
     no_election: Problems,
     collected: Sequence[str] | None = None,
+    own_signs: str | None = None,
 ) -> None:
     """Count at once what the headings name, show it, and say how to make the folder of a real count.
 
@@ -56,12 +57,12 @@ def try_count(
     from tally.records.count_election import count_election
     from tally.records.questions.fewer_ballots import is_of_a_folder
     from tally.records.questions.look_first import look_first
-    from tally.records.questions.part_of_the_hall import more_than_the_hall, part_of_the_hall
+    from tally.records.questions.part_of_the_hall import each_kind_once, more_than_the_hall, part_of_the_hall
     from tally.records.questions.withheld_approvals import is_of_bare_names, not_asked_again
     from tally.records.second_thoughts import second_thoughts
 
     others = [*(("collected", one) for one in collected or ()), *(("second", one) for one in second)]
-    typed = Line("count", paths, present, legend, others)
+    typed = Line("count", paths, present, legend, others, own_signs)
     found = ballots_alone(console, typed, seats, no_election.problems)
     crowded = [contest for contest in found.contests if present is not None and contest.ballots > present]
     if crowded:
@@ -69,13 +70,13 @@ def try_count(
     election = trial_election(
         found.contests,
         found.seats,
-        LEGENDS[found.legend],
+        found.signs,
         present,
         date.today(),
         several_files=found.in_piles,
     )
     refuse(_not_as_collected(election, collected))
-    line = Line("init 选举", paths, present, legend).with_seats(found.seats)
+    line = Line("init 选举", paths, present, legend, typed=own_signs).with_seats(found.seats)
     try:
         with bar(console) as watch:
             canvass, record = count_election(election, paths, second, engine=engine, watch=watch)
@@ -108,6 +109,8 @@ def try_count(
         for sentence in () if present or collected else among_teams(canvass, strange):
             console.show(sentence)
         for sentence in () if present or collected or twice else more_than_the_hall(canvass):
+            console.show(sentence)
+        for sentence in () if present or collected else each_kind_once(canvass):
             console.show(sentence)
         for sentence in look_first(canvass, strange, whole=console.verbose) if record["entry"] == "single" else ():
             console.show(sentence)
@@ -172,10 +175,12 @@ def _of_the_line(problem: Problem, file: str) -> Problem:
 
 
 def _without_a_folder(problem: Problem, line: str) -> Problem:
-    """Say how to come by an election file where the way out is a setting in it."""
+    """Say how to come by an election file where the way out is a setting in it, and how a trial does without."""
     if not any(word in str(problem.remedy) for word in ("election.toml", "[input]")):
         return problem
     remedy = say("{remedy}。还没有 election.toml，先输入：{line}", remedy=problem.remedy, line=line)
+    if options := " / ".join(f"--typed {argument(one)}" for one in dict.fromkeys(options_in(problem.remedy))):
+        remedy = say("{remedy}。只试算，在这条命令后面加 {options}", remedy=remedy, options=options)
     return replace(problem, remedy=remedy)
 
 

@@ -48,6 +48,7 @@ class NewElection:
     unit: str = ""
     term: str = ""
     legend: str = "L1"
+    typed: tuple[tuple[str, str], ...] = ()
     several_files: bool = False
     from_rows: bool = False  # nobody said how many are `present`: it is the number of ballots typed
 

@@ -1,18 +1,22 @@
 """Whether a trial count (试算) has all the ballots, and each once.
 
 Without a number from the hall nothing can tell; but where the 票号 are not simply 1, 2, 3, or all are one team's, the
-counters are shown what was counted, and where one pile is large enough to be all the others again.
+counters are shown what was counted, and where one pile is large enough to be all the others again, or has no two
+ballots alike.
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from math import comb, perm
 
 from tally.ballots.ballot_numbers import in_short
 from tally.ballots.layouts.tallies.tally_blocks import is_sum
 from tally.ballots.other_team import ANOTHER_BOX, teams_named
 from tally.counting.canvass import Canvass, Pile
 from tally.counting.seen_numbers import doubles
+from tally.domain.ballot import Marks
+from tally.domain.legend import Mark
 from tally.domain.message import Message, say
 from tally.domain.regex import regex
 
@@ -21,6 +25,7 @@ _TEAMS = 5  # of which one alone may be there beside their sum
 _A_PART = regex("[组团箱村片点队]|支部|社区|选区")
 _NO_PART = regex("[各全].|[复清重再初]点|主席团")
 _SHOWN = 6  # ranges
+_FEWEST, _SELDOM = 6, 8  # rows; halls of that size, of which at most one has no two ballots alike
 
 
 def part_of_the_hall(canvass: Canvass) -> Iterator[Message]:
@@ -47,6 +52,32 @@ def more_than_the_hall(canvass: Canvass) -> Iterator[Message]:
                     rest=rest,
                 )
                 return
+
+
+def each_kind_once(canvass: Canvass) -> Iterator[Message]:
+    """Yield one sentence if the rows of a pile seem to be its sorted heaps, however their sizes were noted or lost."""
+    for result in canvass.results:
+        for pile in result.piles:
+            if pile.marks is not None and _are_all_unlike(pile.marks, result.contest.seats):
+                yield say(
+                    "“{pile}”的{rows}行没有两行相同，像是一种画法只录了一行：各按一张计了。"
+                    "一行是一摞的，加“张数”一列；删除过重复项的，用原来的表。",
+                    pile=pile.name,
+                    rows=pile.marks.shape[1],
+                )
+                return
+
+
+def _are_all_unlike(marks: Marks, seats: int) -> bool:
+    """Whether no two ballots are equal, though so many are full that some should be. Electors who choose at random
+    repeat each other least, so their chance is the greatest that any hall has."""
+    people, ballots = marks.shape
+    if ballots < _FEWEST or len({ballot.tobytes() for ballot in marks.T}) < ballots:
+        return False
+    chosen = marks[:, (marks == Mark.APPROVE).sum(axis=0) == seats]
+    full = max(int(((chosen == mark).sum(axis=0) == people - seats).sum()) for mark in (Mark.OPPOSE, Mark.ABSTAIN))
+    kinds: int = comb(people, seats)
+    return bool(_SELDOM * perm(kinds, full) <= kinds**full)
 
 
 def _is_a_part(pile: Pile, piles: Sequence[Pile]) -> bool:

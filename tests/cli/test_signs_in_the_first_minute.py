@@ -1,0 +1,51 @@
+"""Somebody who has only a workbook, typed in signs of their own, gets the table by following what is said."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+
+import pytest
+
+from building import NAMES, TEN, a_workbook, ballot_rows
+from running import tally
+
+pytestmark = pytest.mark.long
+
+TRIAL = ("count", "票.xlsx", "--seats", "3")
+
+
+def typed_as(folder: Path, approve: str, oppose: str) -> Path:
+    ballots = [[{"○": approve, "×": oppose}.get(sign, sign) for sign in marks] for marks in TEN]
+    folder.mkdir(exist_ok=True)
+    a_workbook(folder / "票.xlsx", {"党委委员": ballot_rows(ballots, ("票号", *NAMES))})
+    return folder
+
+
+def table(folder: Path, *words: str) -> object:
+    return tally(*words, "--json", cwd=folder).json["contests"][0]["candidates"]
+
+
+@pytest.mark.parametrize("signs", ["1 0", "√ ×", "是 否", "Y N", "√ 0"])
+def test_the_option_that_is_named_gives_the_table_and_then_the_folder(signs: str, tmp_path: Path) -> None:
+    right = table(typed_as(tmp_path / "a", "○", "×"), *TRIAL)
+    folder, option = typed_as(tmp_path / "b", *signs.split()), list[str]()
+    for _ in range(2):  # √ is asked about first
+        if (run := tally(*TRIAL, *option, cwd=folder)).status == 1:
+            option = ["--typed", re.findall(r"--typed ([^\s；]+)", run.err)[-1]]
+    assert table(folder, *TRIAL, *option) == right
+    line = re.search("tally (init .*)", tally(*TRIAL, *option, cwd=folder).out)
+    assert line
+    assert tally(*line[1].split(), cwd=folder).status == 0
+    assert table(folder / "选举", "count", "票.xlsx") == right
+
+
+@pytest.mark.parametrize("option", ["1", "1=√", "○=×", "1=○,1=×", "=○", "1=○=×", "赞成=×"])
+def test_signs_that_cannot_be_meant(option: str, tmp_path: Path) -> None:
+    run = tally(*TRIAL, "--typed", option, cwd=typed_as(tmp_path, "1", "0"))
+    assert (run.status, "--typed" in run.err) == (2, True)
+
+
+def test_an_election_file_has_the_last_word(tmp_path: Path) -> None:
+    tally("init", "镇", "--from", "票.xlsx", "--seats", "3", "--typed", "1=○,0=×", cwd=typed_as(tmp_path, "1", "0"))
+    assert tally("count", "镇/票.xlsx", "--typed", "1=×,0=○", cwd=tmp_path).status == 2

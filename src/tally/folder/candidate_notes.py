@@ -55,9 +55,10 @@ _STATE = regex(
 _FAILS = regex("[不未](通过|合格|同意|批准)|不[再予](提名|参选|列入)|群众|(共青)?团员|非党员")  # under any heading
 _PASSES = regex("[√是有1]|通过|同意|正式|合格")
 _STANDING = regex(
-    "[候参当]选|结果|状态|正式|批复|[审报]批|批准|同意|确定|列入|上票|序号|类[别型]|性质|资格|被选举权"
+    "[候参当]选|结果|状态|正式|批复|[审报]批|批准|同意|确定|列入|上票|序号|类[别型]|性质|资格|被选举权|^(是否|已)(继续)?提名$"
 )  # headings
-_CHOSEN = regex("^(是否)?(列为|作为|确定为)?(正式候选人|列入选票|上票)$")  # headings
+_OF_MOVES, _MOVES_OUT = regex("进退|去留|留转"), regex("拟?(退任?|转[出任岗]?|去|改非|退休|退二线)")  # heading, cell
+_CHOSEN = regex("^(是否)?(列为|作为|确定为)?(正式候选人|列入选票|上票)$|^(是否|已)(继续)?提名$")  # headings
 _LATER_STAGE = regex("(候选人)?预备人选|正式(候选人|人选)")
 _IN_A_WORD = ("落选", "未入围", "淘汰", "退", "撤", "删", "已撤", "已删")
 _YES = ("是", "√", "已", "1", "Y", "y", "✓", "✔", "☑")
@@ -166,6 +167,7 @@ def doubting_notes(table: Table, rows: Sequence[Row], candidates: Sequence[Candi
     leaving = {at: text for at, text in heads if _LEAVES.search(text) and not _POINTS.search(text)}  # 是否退出
     read = {*rows[0].columns.values()} if rows else ()
     standing = [(at, text) for at, text in heads if at not in read and _STANDING.search(text)]
+    moving = [(at, text) for at, text in heads if _OF_MOVES.search(text)]
     odd = dict((*_not_chosen(table, rows), *_odd_ones(table, rows, standing))) if rows else {}
     common = Counter(text.strip() for row in rows for text in {*table.rows[row.number]})
     aside = [*side_notes(table, rows, denies)]
@@ -179,6 +181,7 @@ def doubting_notes(table: Table, rows: Sequence[Row], candidates: Sequence[Candi
         named += (one.words for one in aside if one.of is row)
         remarks = [who.remark, *named, *(text for at, text in unread.items() if at in states or at not in headed)]
         remarks += (text for text in unread.values() if _FAILS.fullmatch(text))
+        moves = (f"{head}：{unread[at]}" for at, head in moving if _MOVES_OUT.fullmatch(unread.get(at, "")))
         remarks += (unread[at] for at, _ in standing if unread.get(at) in _IN_A_WORD)
         remarks += [who.post] if _DENIES.search(who.post) else []
         remarks += (text for text in own if len(text) <= 2 * _LONGEST and _GONE.search(text))
@@ -191,7 +194,7 @@ def doubting_notes(table: Table, rows: Sequence[Row], candidates: Sequence[Candi
         noted = (who.remark, *named)  # what further columns say is quoted under the result
         unknown = (text for text in rare if (puts_in_doubt if text in noted else _is_no_description)(text))
         leaves = next(filter(_LEAVES.search, filter(None, (*remarks, *others))), "")
-        yield leaves or gone or next(unknown, "") or _in_brackets(row, who) or odd.get(row.number, "")
+        yield leaves or gone or next(unknown, "") or _in_brackets(row, who) or odd.get(row.number) or next(moves, "")
 
 
 def somebody_left(table: Table, candidates: Sequence[Candidate]) -> str:

@@ -43,6 +43,10 @@ _OTHER_TITLE = {
     ),
     Kind.JW: regex("(?!.*[纪:：注]).{0,24}(党工?委|委员会)委员.{0,8}(名单|候选人|人选).{0,8}"),
 }
+_OTHER_POST = {
+    Kind.DW: regex("[乡镇]?纪工?委(委员|副书记)|[县区市]党代表"),
+    Kind.JW: regex("[乡镇]?党工?委(委员|副?书记)|[县区市]党代表"),
+}
 _TITLES = 2  # rows
 DOUBTS = ("T278", "T279", "T281")
 """The warnings that somebody in a list may be no candidate."""
@@ -160,14 +164,17 @@ def called_the_other_s(table: Table, kind: Kind, sheets: Sequence[str]) -> Itera
 
 
 def _proposed_for_the_other(table: Table, rows: Sequence[Row], kind: Kind) -> Iterator[Problem]:
-    """Warn of somebody whose remark calls them the other committee's candidate (T281). A 书记 of the discipline
+    """Warn of somebody whose remark or post makes them another ballot's candidate (T281). A 书记 of the discipline
     committee stands for both as a rule."""
     for row in rows if kind in _OTHER_BODY else ():
         both = any(holds_office(row[key], "书记", Kind.JW) for key in ("post", "position"))
+        remedy = say("只是另一种选票的候选人，移到那张名单；两种都是的，不用改")
         if "候选人" in row["remark"] and _OTHER_BODY[kind].fullmatch(row["remark"]) and not both:
             found = say("{name}的备注写着“{remark}”，名单上仍算候选人", name=row["name"], remark=row["remark"])
-            remedy = say("只是另一种选票的候选人，移到那张名单；两种都是的，不用改")
             yield warning("T281", table.place(row.number, row.columns["name"]), found, remedy)
+        elif _OTHER_POST[kind].fullmatch(row["post"]) and not both and all(one["post"] for one in rows):
+            found = say("{name}拟任“{post}”，名单上仍算候选人", name=row["name"], post=row["post"])
+            yield warning("T281", table.place(row.number, row.columns["post"]), found, remedy)
 
 
 def _all_say_which(table: Table, rows: Sequence[Row], column: int) -> bool:

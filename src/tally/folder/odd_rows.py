@@ -19,6 +19,7 @@ _NO_PERSON_S = {
     "gender": regex(r"\d{5}|男\W女|[Xx×＊*]{2}"),
     "ethnic_group": regex(r"\d{5}|[Xx×＊*某]+族|[Xx×＊*]{2}"),
     "born": regex(r"[Xx×＊*Yy]{2}|^1[3-9]\d{9}$"),
+    "position": regex(r"^([Xx×＊*]{2,3}|某某)[乡镇街村县区]"),
 }
 
 
@@ -50,7 +51,7 @@ def listed_twice(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
 
 
 def odd_rows(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
-    """Warn of the one or two rows whose sex, people or birth is a blank to fill in or a telephone number (T278)."""
+    """Warn of one or two rows whose sex, people, birth or place is a blank to fill in or a telephone number (T278)."""
     odd = {row.number: (row, key) for row in rows for key, unfit in _NO_PERSON_S.items() if unfit.search(row[key])}
     for row, key in odd.values() if len(odd) <= 2 and len(rows) - len(odd) >= FULL_ROWS else ():
         found = say("“{name}”这一行写着“{text}”，不像候选人的情况", name=quoted(row["name"]), text=quoted(row[key]))

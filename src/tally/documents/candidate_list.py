@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import io
-from collections.abc import Iterable
+import json
+from collections.abc import Iterable, Iterator
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -12,7 +13,7 @@ from tally.documents.layout import spread, table
 from tally.documents.sentences import BALLOT_ORDERS
 from tally.domain.election import Contest, Election, Method
 from tally.domain.message import NOTHING, Message, Translate, say
-from tally.domain.offices import leads_as
+from tally.domain.offices import holds_office, leads_as
 from tally.domain.people import Candidate
 from tally.domain.problem import Problem
 from tally.names.normalise import name_key
@@ -90,12 +91,14 @@ def on_screen(election: Election, translate: Translate) -> str:
     """Return a table for each contest, with why each candidate stands where it does."""
     blocks = []
     for contest in election.contests:
+        order = election.method.ballot_order
+        unled = order == "leaders-first" and not any(leads_as(contest, who) for who in contest.candidates)
         head = say(
             "【{office}】应选{seats}名，候选人{count}名，{order}",
             office=contest.office,
             seats=contest.seats,
             count=len(still_standing(contest)),
-            order=BALLOT_ORDERS[election.method.ballot_order],
+            order=BALLOT_ORDERS["strokes" if unled else order],
         ).render(translate)
         fields = [field for field in HEADINGS if field == "name" or any(getattr(c, field) for c in contest.candidates)]
         standing = still_standing(contest)
@@ -112,7 +115,20 @@ def on_screen(election: Election, translate: Translate) -> str:
             for message in (say("序号"), *(HEADINGS[field] for field in fields), say("位次的由来"))
         ]
         blocks.append(f"{head}\n{table(headings, lines, ['number', *fields, 'reason'])}")
+        blocks += (advice.render(translate) for advice in (_to_lead(contest) if unled else ()))
     return "\n\n".join(blocks)
+
+
+def _to_lead(contest: Contest) -> Iterator[Message]:
+    """Yield how to put the secretaries first, where the list has some and the election file names no `leaders`."""
+    posts = tuple(
+        post
+        for post in ("书记", "副书记")
+        if any(holds_office(who.post, post, contest.kind) for who in contest.candidates)
+    )
+    if posts and not contest.leaders:
+        line = f"leaders = {json.dumps(posts, ensure_ascii=False)}"
+        yield say("有人拟任{posts}；要排在最前面的，在 election.toml 这种选票的一节写 {line}", posts=posts, line=line)
 
 
 class _Line:

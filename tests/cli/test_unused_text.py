@@ -84,6 +84,14 @@ def test_titles_and_signatures_crowd_out_no_note() -> None:
     assert str([*account(teams)][1]).startswith("  20.xlsx：“没盖章”")
 
 
+@pytest.mark.parametrize("last", ["柳溪镇纪委委员", "柳溪镇党委委员预选", "青溪镇党委委员", "废"])
+def test_titles_and_signatures_of_many_sheets_take_one_line(last: str) -> None:
+    titles = (f"{title}选票录入表（第{at}组）" for at, title in enumerate((*["柳溪镇党委委员"] * 7, last)))
+    teams = [Unused(f"{at}.xlsx", (f"“{title}”", "“计票人：罗白云”"), 2) for at, title in enumerate(titles)]
+    assert (len([*account(teams)]) == 1) == (last == "柳溪镇纪委委员")
+    assert len([*account(teams, whole=True)]) == 9
+
+
 def test_a_long_line_keeps_its_end_and_no_telephone(tmp_path: Path) -> None:
     ((_, (line,)),) = unused(tmp_path, {"党委委员": ROWS, "记": [(13800000000, "经" * 200, "五张无章")]})
     assert (line[:4], line[-5:]) == ("“***", "五张无章”")

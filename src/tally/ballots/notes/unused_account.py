@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+import re
+from collections.abc import Iterable, Iterator, Sequence
 
 from tally.ballots.ballot_columns import REMARK_HEADING
 from tally.ballots.notes.unused_text import Unused
@@ -14,7 +15,8 @@ from tally.names.titles import is_likely_name
 
 _SHOWN, _IN_A_LINE, _PLACES = 12, 4, 3  # texts, and places of one text
 _AMISS = regex("[反错漏废]|对调|无效")  # 何陈反 is made like a name
-_USUAL = regex(  # titles, signatures and days; this decides the order alone
+_FILLED_IN = regex(r"第?[\d一二三四五六七八九十]{1,3}(?=组)|[党纪]委|(?<=[人员][:：])\s?(\w{2,3})")
+_USUAL = regex(  # titles, signatures and days
     r"“(\w*([表单]|记录)([(（]\w{1,4}[)）])?|第?\w{1,2}组|\w{2,3}[人员]([(（]签[字名][)）])?[:：]\s?\w{0,3}|[-\d年月日]{8,11})"
     r"( (\w{2,3}[人员][:：]\w{0,3}|[-\d年月日]{8,11})){0,4}”"
 )
@@ -36,6 +38,13 @@ def account(unused: Iterable[Unused], *, whole: bool = False) -> Iterator[Messag
             )
         else:
             alike.setdefault((one.heading, one.texts), []).append(one)
+    if not whole and len(alike) > _PLACES and _are_one_form(sheets := [one for some in alike.values() for one in some]):
+        yield say(
+            "{count}张表另外写着同样的标题、落款，如 {texts}（加 --verbose 看）",
+            count=len(sheets),
+            texts=sheets[0].texts,
+        )
+        return
     told = [some for some in alike.values() if some[0].texts]
     ranked = sorted(
         (_is_usual(text, some[0]), nth, at, text)
@@ -66,6 +75,18 @@ def account(unused: Iterable[Unused], *, whole: bool = False) -> Iterator[Messag
         yield say("  另有{count}处，加 --verbose 看：{places}", count=len(rest), places=_called(rest))
     if bare := tuple(some[0].heading for some in alike.values() if not some[0].texts):
         yield say("  只列出表头的（时间、提交者一类）：{headings}", headings=bare[: None if whole else _SHOWN])
+
+
+def _are_one_form(sheets: Sequence[Unused]) -> bool:
+    """Whether sheets have only titles, signatures and days, the same but for the team, the committee and who signs."""
+    if any(one.heading is not None or not len(one.texts) == one.count <= _IN_A_LINE for one in sheets):
+        return False
+    forms = {tuple(_FILLED_IN.sub(_blank, text) for text in one.texts) for one in sheets}
+    return len(forms) == 1 and all(_is_usual(text, one) for one in sheets for text in one.texts)
+
+
+def _blank(filled: re.Match[str]) -> str:
+    return "" if filled[1] is None or is_likely_name(filled[1]) else filled[0]
 
 
 def _is_usual(text: str, among: Unused) -> bool:

@@ -100,7 +100,8 @@ def without_foot(grid: Grid, rows: Rows, number: int | None, marks: Collection[i
     for at in reversed(range(len(rows))):
         if dropped[at] or not grid.codes[:, rows[at]].any():
             continue
-        if not (_is_remark(grid, int(rows[at]), marks) or _is_signed_below(grid, int(rows[at]), number)):
+        row = int(rows[at])
+        if not (_is_remark(grid, row, marks) or _is_signed_below(grid, row, number) or _closes(grid, row, number)):
             break
         dropped[at] = True
         dropped[at - 1] |= number is not None and _is_left_free(grid, int(rows[at - 1]))
@@ -113,6 +114,14 @@ def without_foot(grid: Grid, rows: Rows, number: int | None, marks: Collection[i
     kept: Rows = rows[~dropped]
     return kept, problems + (
         below_the_totals(grid, rows, dropped) if number is None else bare_labels(grid, rows, dropped, number, marks)
+    )
+
+
+def _closes(grid: Grid, row: int, number: int | None) -> bool:
+    """Whether 以下空白 is all that stands behind a 票号 which the form had ready."""
+    rest = "".join(text for at, text in enumerate(grid.row_texts(row)) if at != number)
+    return (
+        number is not None and grid.text(row, number).strip().isdecimal() and NO_MORE.fullmatch(fold(rest)) is not None
     )
 
 

@@ -11,6 +11,7 @@ from json import dumps
 
 import numpy as np
 import numpy.typing as npt
+from numpy.lib.stride_tricks import sliding_window_view
 
 from tally.ballots.ballot_columns import times_of, with_void
 from tally.ballots.form_headings import UNANSWERED
@@ -57,6 +58,7 @@ _NO_SIGNS = frozenset('"〃同废')  # ditto and void stand for no one mark
 _NO_MARK = regex(r"效|废|同[上前左]|\d\d|[#=]")
 _OFTEN, _WORD = 20, 12  # cells that make a word a sign; its characters
 _SHOWN = 3
+_A_STRETCH = 3  # ballots
 _MANY = 5  # signs, or cells with one of them
 _WORDS = {Mark.APPROVE: say("赞成"), Mark.OPPOSE: say("不赞成"), Mark.ABSTAIN: say("弃权")}
 
@@ -251,14 +253,18 @@ def foreign_signs(
     legend: Legend,
     ballots: npt.NDArray[np.int64] | None = None,
 ) -> list[Problem]:
-    """Ask whose signs they are that are known but not prescribed, where they stand on many ballots (T681, a warning).
+    """Ask whose signs they are that are known but not prescribed, on many ballots or some in a row (T681, a warning).
 
     One elector in many draws another sign than the one prescribed; a typist who does so does it on every ballot.
     T809 (said) lists all the cells. `ballots` has the row of each, where some rows stand for several.
     """
     foreign = marks == Mark.FOREIGN
     some = foreign.any(axis=0)
-    if not (often(some) or (ballots is not None and often(np.isin(ballots, rows[some])))):
+    if not (
+        often(some)
+        or _in_a_row(some & ~(marks == Mark.APPROVE).any(axis=0))
+        or (ballots is not None and often(np.isin(ballots, rows[some])))
+    ):
         return []
     cells = [(int(rows[ballot]), columns[at]) for ballot, at in np.argwhere(foreign.T).tolist()]
     codes = {int(grid.codes[column, row]) for row, column in cells}
@@ -280,6 +286,11 @@ def foreign_signs(
     asked = say("是录入员用它代替的，在 election.toml 的 [input] 下写 {line}；{ruled}", line=lines, ruled=ruled)
     every = say("不是规定符号的各格：{cells}", cells=tuple(grid.address(*cell) for cell in cells[:LISTED_AT_MOST]))
     return [warning("T681", grid.place(), found, asked), *[info("T809", grid.place(), every)] * (len(cells) > _SHOWN)]
+
+
+def _in_a_row(marked: npt.NDArray[np.bool_]) -> bool:
+    """Whether some ballots follow each other, as those of somebody who took over the typing do."""
+    return len(marked) >= _A_STRETCH and bool(sliding_window_view(marked, _A_STRETCH).all(axis=1).any())
 
 
 def foreign_beside_names(

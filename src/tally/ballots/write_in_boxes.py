@@ -73,6 +73,8 @@ def _renamed(grid: Grid, lines: Codes, first: int, head: int) -> Iterator[tuple[
     spanned = takewhile(lambda pair: not pair[0].strip() or _box(pair[0]), zip(upper, lower, strict=True))
     parted = _run(below for _, below in spanned)
     boxes = _numbered(parted or _run(takewhile(lambda text: "另" in text or "名" not in text, upper)))
+    if not boxes and not parted:
+        yield from _without_signs(upper, first, head)
     filled = dict(zip(boxes, ~grid.blank()[lines[first : first + len(boxes), head + 1 :]], strict=True))
     signs = [(cells, filled[number, False]) for (number, sign), cells in filled.items() if sign]
     if signs and all(2 * (cells & names).sum() >= cells.sum() for cells, names in signs):
@@ -80,6 +82,15 @@ def _renamed(grid: Grid, lines: Codes, first: int, head: int) -> Iterator[tuple[
             yield (at, head), f"{WRITE_IN}{number}{SIGN * sign}"
             if parted:
                 yield (at, head + 1), ""
+
+
+def _without_signs(headings: Sequence[str], first: int, head: int) -> Iterator[tuple[tuple[int, int], str]]:
+    """Yield the new texts of boxes that have no sign beside them: what a bare name means is asked later (T682)."""
+    run = [*takewhile(_box, headings)]
+    if all("另" in text and not sign for text, (_, sign) in zip(run, _run(run), strict=True)) and not all(
+        map(is_write_in, run)
+    ):
+        yield from (((at, head), f"{WRITE_IN}{at - first + 1}") for at in range(first, first + len(run)))
 
 
 def _run(texts: Iterable[str]) -> list[Box]:

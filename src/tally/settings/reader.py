@@ -47,6 +47,7 @@ LISTS: Mapping[Any, Message] = {
     dict: say("若干节（[[名称]]）"),
     datetime.date: say("日期的列表（如 [2026-10-01, 2026-10-02]）"),
 }
+_ANSWERS = {"赞成": "approve", "弃权": "abstain"}  # 无效 may be said of a name or of its whole ballot
 _WRONG = object()
 _LONGEST = 200  # characters of a text that may have been meant as another kind of value
 _NOBODY = regex(r"(?is).?|\W*|暂?[无没].*|待定|no(ne)?|.*\s.*")  # or not for certain one person
@@ -209,7 +210,9 @@ class Reader:
         if key.type is int and isinstance(written, str) and (number := number_in_words(written)):
             self.read_as(path, written, str(number))
             return number
-        quoted = isinstance(written, str) and not _is_of(key.type, written) and plain_path(path) in self.mistyped
+        quoted = isinstance(written, str) and not _is_of(key.type, written)
+        in_words = key.type is datetime.date and not str(written).isascii()  # "2026年12月19日"
+        quoted = quoted and (plain_path(path) in self.mistyped or in_words)
         if quoted and (value := _unquoted(written)) != UNREAD and _is_of(key.type, value):
             self.read_as(path, f'"{written}"', _shown(value))
             return value
@@ -219,8 +222,9 @@ class Reader:
         return written
 
     def as_known(self, path: str, written: Any, known: Sequence[Any]) -> Any:
-        """Return a known word where only width, capitals or dashes differ from it, which is said; else what stands."""
-        alike = None if written in known else the_one_like(written, known)
+        """Return a known word where only width, capitals, dashes or language differ, and say so; else what stands."""
+        word = _ANSWERS.get(written.strip().removeprefix("算"), written) if isinstance(written, str) else written
+        alike = None if written in known else the_one_like(word, known)
         if alike is None:
             return written
         self.read_as(path, _shown(written), _shown(alike))

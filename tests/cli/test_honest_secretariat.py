@@ -6,6 +6,7 @@ import shutil
 from collections import Counter
 from pathlib import Path
 from random import Random
+from shutil import copytree, ignore_patterns
 
 import pytest
 from openpyxl import load_workbook
@@ -30,22 +31,28 @@ def test_a_sign_in_sheet_among_the_ballots_is_one_problem(name: str, codes: list
 @pytest.mark.parametrize(
     ("note", "beside", "said"),
     [
-        ("推荐/说明.txt", "推荐/recommend.toml", False),
-        ("推荐/说明.txt", "推荐/别的.toml", True),
         ("docs/说明.txt", "src/tally/cli.py", False),
         ("CHANGELOG.md", "src/tally/cli.py", False),
         ("一组/说明.txt", "src/tally/cli.py", True),
         ("docs/说明.txt", "src/别的.py", True),
     ],
 )
-def test_an_earlier_step_and_the_program_s_own_pages_are_no_notes(
-    note: str, beside: str, said: bool, tmp_path: Path
-) -> None:
+def test_the_program_s_own_pages_are_no_notes(note: str, beside: str, said: bool, tmp_path: Path) -> None:
     a_workbook(tmp_path / "票.xlsx", {"党委委员": ballot_rows(TEN)})
     for name, text in ((note, f"3号票作废，{NAMES[0]}得7票"), (beside, "")):
         (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
         (tmp_path / name).write_text(text, encoding="utf-8")
     assert (note in tally("count", "票.xlsx", "--seats", "3", cwd=tmp_path).err) == said
+
+
+def test_slips_of_an_earlier_step_are_passed_over_and_ballots_beside_them_are_not(tmp_path: Path) -> None:
+    a_workbook(tmp_path / "票.xlsx", {"党委委员": ballot_rows(TEN)})
+    for step in ("recommend", "appraise"):
+        copytree(Path(__file__).parents[2] / "sample_ballots" / step, tmp_path / step, ignore=ignore_patterns("out"))
+        assert tally(step, step, cwd=tmp_path).status == 0
+        assert step not in tally("count", "票.xlsx", "--seats", "3", cwd=tmp_path).err
+    a_workbook(tmp_path / "recommend" / "流动票箱.xlsx", {"党委委员": ballot_rows(["×○○○"] * 5 + ["○×○○"] * 7)})
+    assert "流动票箱.xlsx" in tally("count", "票.xlsx", "--seats", "3", cwd=tmp_path).err
 
 
 def test_nobody_is_told_to_save_text_over_a_workbook(tmp_path: Path) -> None:

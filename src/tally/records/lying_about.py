@@ -30,8 +30,9 @@ _WRITTEN = ("ballots.csv", "ballots-shuffled.csv", "proof.xlsx", "audit-sample.x
 _OF_THE_PROGRAM = ("README.md", *(f"{OUT}/{name}" for name in _WRITTEN))
 _AN_ENDING, _ANOTHER_KIND = regex(r"(?i)xlsx|[.。](xls|csv|ods)"), regex(r"\.[A-Za-z]\w{1,4}")
 _FORMS = ("D7-", "D8-", "D9-", "KIT-")
-_OF_SLIPS = ("recommend.toml", "appraise.toml")  # beside these lie the slips of an earlier step
+_OF_SLIPS = ("recommend.toml", "appraise.toml")  # these name the slips of an earlier step
 _OF_THE_SOURCE = regex(r"src|tests|docs|scripts|templates|sample_ballots|[A-Z]+\.md")
+_OF_SETTINGS = 1 << 16  # characters
 _MOST_ROOMS, _MOST_TEXTS = 64, 32  # the folder may be somebody's desktop, and the hall waits
 
 
@@ -44,7 +45,7 @@ def rooms(folder: Path) -> list[Path]:
     for room in found:
         for path in _within(room, folders=True) if room == folder or len(found) < _MOST_ROOMS else ():
             with suppress(OSError):
-                own = path.name in (OUT, ENTRIES) and (room / ELECTION).exists()
+                own = path.name in (OUT, ENTRIES) and any((room / name).exists() for name in (ELECTION, *_OF_SLIPS))
                 if (
                     not own
                     and path not in (folder / OUT, folder / ENTRIES)
@@ -56,9 +57,7 @@ def rooms(folder: Path) -> list[Path]:
 
 
 def is_another(room: Path, folder: Path) -> bool:
-    """Whether a folder holds another election than the one in `folder`, or a recommendation or an appraisal."""
-    if any((room / name).exists() for name in _OF_SLIPS):
-        return True
+    """Whether a folder holds another election than the one in `folder`."""
     return (room / ELECTION).exists() and not cmp(room / ELECTION, folder / ELECTION, shallow=False)
 
 
@@ -122,6 +121,10 @@ def _within(room: Path, *, folders: bool = False) -> list[Path]:
         names = [one.name for one in wanted if one.name[0] not in "~."]
         if (room / "src" / "tally").is_dir():  # a first workbook is tried where the program was unpacked
             names = [*filterfalse(_OF_THE_SOURCE.fullmatch, names)]
+        for earlier in (room / name for name in _OF_SLIPS if name in names and not (room / ELECTION).exists()):
+            with earlier.open(encoding="utf-8", errors="replace") as file:
+                settings = file.read(_OF_SETTINGS)
+            names = [name for name in names if f'"{name}' not in settings]
         return sorted(room / name for name in names)
     return []
 

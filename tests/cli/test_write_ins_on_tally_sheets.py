@@ -99,7 +99,18 @@ def test_votes_below_a_gap_are_said_not_to_count(lines: str, tmp_path: Path) -> 
     assert "“钱夏至" in below_one_team(tmp_path, lines).partition("T887")[2]
 
 
-@pytest.mark.parametrize("lines", ["监票人|江月明||2", "计票组1", "过半数11票", "另选他人|无", "江月明||1|月|3|日"])
+@pytest.mark.parametrize(
+    "lines",
+    [
+        "监票人|江月明||2",
+        "代表团|王家村|李家庄|张湾;人数|8|7|5",
+        "发票人|张建国|李秀英;发出|10|10",
+        "计票组1",
+        "过半数11票",
+        "另选他人|无",
+        "江月明||1|月|3|日",
+    ],
+)
 def test_other_lines_name_nobody(lines: str, tmp_path: Path) -> None:
     assert "T887" not in below_one_team(tmp_path, lines)
 

@@ -33,6 +33,7 @@ from tally.sheets.grid import Grid
 
 _WORDS = 5_000
 _OTHER_LABEL = regex("(另提|其[他它]|票外)人选|自选人|非候选人|候选人以外")  # only beside votes do these mean the same
+_NO_VOTES = regex(r"[人张]数|[发领收][出回取]|[应实]到|代表团|[发监计唱]票[人员]|^20\d\d$")
 _A_FEW = 3  # names
 
 
@@ -77,7 +78,9 @@ def stray_names(
             before = grid.row_texts(row)[:column]
             labelled = any(LABEL.match(text) or _OTHER_LABEL.match(text) for text in before)
             if unread.at(row + 1, column):
-                votes |= labelled or (bool(here) and not any(map(is_remark, before)) and unread.is_whole_row(row + 1))
+                votes |= labelled or (
+                    bool(here) and unread.is_whole_row(row + 1) and _may_head_votes(grid, row, column)
+                )
             votes |= in_line and unread.under_approvals(row)
             votes |= bool(here or announced) and unread.headed(row, column)
             announced |= labelled and votes
@@ -87,6 +90,13 @@ def stray_names(
         if votes if figures else announced or (votes and (alone or grid.filled() <= A_NOTE)):
             yield not_counted(grid.place(row, column), name)
     yield from votes_in_words(grid, piles, here, printed, " ".join(str(one.found) for one in said))
+
+
+def _may_head_votes(grid: Grid, row: int, column: int) -> bool:
+    """Whether nothing round a name calls it a signature, or the figure under it a number of people, ballots or days."""
+    before = grid.row_texts(row)[:column]
+    around = (*before, *grid.row_texts(row + 1)[:column], *[grid.text(row - 1, column)] * (row > 0))
+    return not any(map(is_remark, before)) and not any(map(_NO_VOTES.search, around))
 
 
 def _columns_of(grid: Grid, printed: Container[str]) -> set[int]:

@@ -34,6 +34,16 @@ def test_a_row_that_may_still_be_a_ballot(last: list[tuple[object, ...]], tmp_pa
     assert "T339" in codes(tmp_path, [*ballot_rows(TEN, HEAD), *last])
 
 
+def test_nothing_more_as_the_remark_on_a_last_ballot_without_marks(tmp_path: Path) -> None:
+    assert "T338" in codes(tmp_path, [*ballot_rows(TEN, (*HEAD, "备注")), (11, *[None] * len(NAMES), "以下空白")])
+
+
+def test_a_remark_is_quoted_as_it_was_typed(tmp_path: Path) -> None:
+    rows = ballot_rows([*TEN[:9], (*"○○××", "钱夏至", "○", "另选")], (*HEAD, "另选他人1", "另选他人1符号", "备注"))
+    a_workbook(a_folder(tmp_path) / "票.xlsx", {"党委委员": rows})
+    assert "“另选”" in tally("count", "票.xlsx", cwd=tmp_path).account
+
+
 @pytest.mark.parametrize("headings", ["另选他人姓名", "另选人姓名", "另选", "另选人员", "另选人姓名1 另选人姓名2"])
 def test_a_column_of_names_without_one_of_signs(headings: str, tmp_path: Path) -> None:
     head = (*HEAD, *headings.split())
@@ -89,7 +99,12 @@ def test_the_size_of_a_heap_behind_its_label(form: str, bare: bool, tmp_path: Pa
     assert "T385" in tried(tmp_path, numbers, KINDS)
 
 
-@pytest.mark.parametrize("form", ["1x{0}", "X{0}", "{0}（1）", "甲（{0}）"])
+@pytest.mark.parametrize("numbers", ["A（24） B C D", "A（2） B（5） C（9） D（24）"])
+def test_one_large_heap_or_the_smallest_first(numbers: str, tmp_path: Path) -> None:
+    assert "T385" in tried(tmp_path, numbers.split(), KINDS)
+
+
+@pytest.mark.parametrize("form", ["1x{0}", "X{0}", "{0}（1）", "甲（{0}）", "{0}（{0}）", "K{0}X24"])
 def test_numbers_that_only_look_so(form: str, tmp_path: Path) -> None:
     assert (
         "张数" not in tried(tmp_path, [*map(form.format, range(1, 21))], KINDS * 2, "--present", "20").partition("→")[2]
@@ -115,6 +130,7 @@ def test_no_two_rows_alike(ballots: list[list[str]], more: tuple[str, ...], aske
         *(("进退留转", "留", odd, odd != "进") for odd in ("退", "转", "转出", "转任", "进")),
         *(("是否提名", tick, "", True) for tick in "√是"),
         ("是否在编", "√", "", False),
+        ("是否继续提名", "是", "新提名", False),
         *(
             ("拟任职务", "委员", odd, "纪委书记" not in odd)
             for odd in ("纪委委员", "纪委副书记", "县党代表", "纪委书记")

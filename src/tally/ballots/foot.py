@@ -101,7 +101,8 @@ def without_foot(grid: Grid, rows: Rows, number: int | None, marks: Collection[i
         if dropped[at] or not grid.codes[:, rows[at]].any():
             continue
         row = int(rows[at])
-        if not (_is_remark(grid, row, marks) or _is_signed_below(grid, row, number) or _closes(grid, row, number)):
+        closing = number is not None and _closes(grid, row, number, marks)
+        if not (closing or _is_remark(grid, row, marks) or _is_signed_below(grid, row, number)):
             break
         dropped[at] = True
         dropped[at - 1] |= number is not None and _is_left_free(grid, int(rows[at - 1]))
@@ -117,12 +118,12 @@ def without_foot(grid: Grid, rows: Rows, number: int | None, marks: Collection[i
     )
 
 
-def _closes(grid: Grid, row: int, number: int | None) -> bool:
-    """Whether 以下空白 is all that stands behind a 票号 which the form had ready."""
+def _closes(grid: Grid, row: int, number: int, marks: Collection[int]) -> bool:
+    """Whether 以下空白 stands in place of the marks, behind a 票号 which the form had ready. As a remark it may be
+    that on a last ballot without any mark."""
     rest = "".join(text for at, text in enumerate(grid.row_texts(row)) if at != number)
-    return (
-        number is not None and grid.text(row, number).strip().isdecimal() and NO_MORE.fullmatch(fold(rest)) is not None
-    )
+    in_place = any(grid.text(row, at).strip() for at in marks)
+    return in_place and grid.text(row, number).strip().isdecimal() and NO_MORE.fullmatch(fold(rest)) is not None
 
 
 def _is_left_free(grid: Grid, row: int) -> bool:

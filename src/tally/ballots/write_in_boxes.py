@@ -73,7 +73,8 @@ def _renamed(grid: Grid, lines: Codes, first: int, head: int) -> Iterator[tuple[
     spanned = takewhile(lambda pair: not pair[0].strip() or _box(pair[0]), zip(upper, lower, strict=True))
     parted = _run(below for _, below in spanned)
     boxes = _numbered(parted or _run(takewhile(lambda text: "另" in text or "名" not in text, upper)))
-    if not boxes and not parted:
+    own = lines[first][lines[first] != 0]  # further down the same word is a remark, or a label on a tally sheet
+    if not boxes and not parted and lines is grid.codes and own[0] == lines[first, head]:
         yield from _without_signs(upper, first, head)
     filled = dict(zip(boxes, ~grid.blank()[lines[first : first + len(boxes), head + 1 :]], strict=True))
     signs = [(cells, filled[number, False]) for (number, sign), cells in filled.items() if sign]

@@ -28,7 +28,7 @@ _COMMAS = regex(r"(?!\d\d?,\d{3}$)\d{1,9}(\s*[,，]\s*\d{1,9})+")
 _AND_SO_MANY = regex(r"(?P<first>\d{1,9})号?(\(共?|,?[等起]?共|[等起])(?P<count>\d{1,7})(?P<of>[张份票人])?\)?")
 _HEAP_AND_FIGURE = regex(r"(?P<first>.{0,8}?[摞叠沓堆类种].{0,3}?)[(,:×xX*](?P<count>\d{1,7})(?P<of>[份票])?\)?")
 _LABEL_AND_FIGURE = regex(r"(?P<first>[^(×*]{1,8})(?:(?P<times>\(?[×*])|\()(?P<count>\d{1,4})\)?")
-_TIMES = regex(r"(?<=[\d号(])[xX](?=\d)")
+_TIMES = regex(r"^(\d+号?\(?|.{1,8}\()[xX](?=\d)")  # not within a code such as KD7X24
 _A_FEW = 5  # a team's number, or a second try, is no greater
 A_HEAP = regex(r"(?P<first>.{0,8}?[^第\d-])[(,:]?共?(?<![第\d])(?P<count>\d{1,7})(?P<of>张)\)?")  # 第1摞26张
 
@@ -45,7 +45,7 @@ def several_numbers(numbers: Sequence[str], times: Iterable[int] = ()) -> dict[i
     found: dict[int, tuple[int, int, bool]] = {}
     if "".join(numbers).isdecimal():
         return {}
-    numbers = _without_prefixes(numbers)
+    heaps, numbers = _times_so_many(numbers), _without_prefixes(numbers)
     plain = any(isinstance(number_key(text), int) for text in numbers)
     for at, text in enumerate(numbers):
         match = _RANGE.fullmatch(_ROUND_A_NUMBER.sub("", text).strip())
@@ -63,7 +63,7 @@ def several_numbers(numbers: Sequence[str], times: Iterable[int] = ()) -> dict[i
     named = {at: size for at, size in named.items() if found[at][2] or not _is_of_a_team(numbers, at, *ranges[at])}
     named |= _sizes_alone(numbers)
     named |= _from_to(numbers) if plain else {}
-    return named | _with_commas(numbers, plain=plain) | _times_so_many(numbers) | _with_a_count(numbers)
+    return named | _with_commas(numbers, plain=plain) | heaps | _with_a_count(numbers)
 
 
 def numbers_named(text: str, ballots: int) -> list[str]:
@@ -174,21 +174,21 @@ def _with_a_count(numbers: Sequence[str]) -> dict[int, int]:
 
 def _times_so_many(numbers: Sequence[str]) -> dict[int, int]:
     """Return the figures behind labels that tell all rows apart without them: after a sign of times, or in brackets
-    where they go up and down.
+    where they do not number the rows or name a team.
 
     >>> _times_so_many(["1×24", "2号x7", "3"]), _times_so_many(["A（24）", "B（7）", "C"])
     ({0: 24, 1: 7}, {0: 24, 1: 7})
-    >>> _times_so_many(["1x1", "1x2"]), _times_so_many(["1（1）", "2（12）", "3"]), _times_so_many(["X12", "X7"])
+    >>> _times_so_many(["1x1", "1x2"]), _times_so_many(["1（11）", "2（12）", "3"]), _times_so_many(["KD7X24", "X7"])
     ({}, {}, {})
     """
-    signed = (_TIMES.sub("×", fold(text)) for text in numbers) if len(numbers) <= MOST_KINDS else ()
+    signed = (_TIMES.sub(r"\1×", fold(text)) for text in numbers) if len(numbers) <= MOST_KINDS else ()
     found = {at: said for at, text in enumerate(signed) if (said := _LABEL_AND_FIGURE.fullmatch(text))}
-    if not found or len({found[at]["first"] if at in found else text for at, text in enumerate(numbers)}) < len(
-        numbers
-    ):
+    labels = {found[at]["first"] if at in found else text for at, text in enumerate(numbers)}
+    if not found or len(labels) < len(numbers):
         return {}
     counts = [int(said["count"]) for said in found.values()]
-    uneven = counts != sorted(counts) and max(counts) > _A_FEW
+    numbering = len(counts) > 1 and counts == sorted(counts) and counts[-1] - counts[0] <= 2 * len(counts)
+    uneven = not numbering and max(counts) > _A_FEW
     return {
         at: int(said["count"]) for at, said in found.items() if int(said["count"]) > 1 and (said["times"] or uneven)
     }

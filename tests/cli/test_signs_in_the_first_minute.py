@@ -40,6 +40,27 @@ def test_the_option_that_is_named_gives_the_table_and_then_the_folder(signs: str
     assert table(folder / "选举", "count", "票.xlsx") == right
 
 
+@pytest.mark.parametrize("signs", ["选 不选", "YES NO", "通过 不通过", "OK NG", "A B"])
+def test_words_for_signs(signs: str, tmp_path: Path) -> None:
+    right, option = table(typed_as(tmp_path / "a", "○", "×"), *TRIAL), "{}=○,{}=×".format(*signs.split())
+    assert table(typed_as(tmp_path / "b", *signs.split()), *TRIAL, "--typed", option) == right
+
+
+def test_pairs_one_by_one_or_parted_by_a_space(tmp_path: Path) -> None:
+    right, folder = table(typed_as(tmp_path / "a", "○", "×"), *TRIAL), typed_as(tmp_path / "b", "1", "0")
+    assert table(folder, *TRIAL, "--typed", "1=○", "--typed", "0=×") == right
+    assert "--seats 3 --typed 1=○,0=×\n" in tally(*TRIAL, "--typed", "1=○", "0=×", cwd=folder).err
+
+
+def test_what_stood_for_approving_does_so_under_the_legend_proposed(tmp_path: Path) -> None:
+    right = table(typed_as(tmp_path / "a", "○", "×"), *TRIAL)
+    ballots = [[*marks.replace("○", "1" if at < 6 else "√")] for at, marks in enumerate(TEN)]
+    a_workbook(tmp_path / "票.xlsx", {"党委委员": ballot_rows(ballots, ("票号", *NAMES))})
+    run = tally(*TRIAL, "--typed", "1=○", cwd=tmp_path)
+    [line] = re.findall("tally (count .* --legend L2)", run.err)
+    assert (run.status != 1, table(tmp_path, *line.split())) == (True, right)
+
+
 @pytest.mark.parametrize("option", ["1", "1=√", "○=×", "1=○,1=×", "=○", "1=○=×", "赞成=×"])
 def test_signs_that_cannot_be_meant(option: str, tmp_path: Path) -> None:
     run = tally(*TRIAL, "--typed", option, cwd=typed_as(tmp_path, "1", "0"))

@@ -44,6 +44,12 @@ class Line:
         said += (f" --{name} {argument(str(value))}" for name, value in (("typed", self.typed), *self.others) if value)
         return f"tally {self.to} {files}{''.join(said)}"
 
+    def with_legend(self, seats: Sequence[int], legend: str) -> str:
+        """Return the whole line with a legend, where it had none."""
+        from tally.cli.typed_option import under
+
+        return f"{replace(self, typed=under(legend, self.typed)).with_seats(seats)} --legend {legend}"
+
 
 @frozen
 class BallotsAlone:
@@ -97,7 +103,8 @@ def ballots_alone(
     refuse(_parted_by_spaces(line, seats))
     files, problems = find_any_files(line.paths)
     refuse(still_open(files, Path()))
-    seen = [replace(inspect_file(file), shown=str(file.file)) for file in files]  # a folder may name the office
+    # With its folder, which may name the office.
+    seen = [replace(inspect_file(file, typed=dict(legend.typed)), shown=str(file.file)) for file in files]
     parts = ballots_seen(seen)
     if problems or not parts:
         problems += errors_among(problem for file in seen for problem in file.all_problems)
@@ -113,8 +120,8 @@ def ballots_alone(
     if seats is None or len(seats) != len(contests):
         raise Problems([_seats_missing(line, contests, seats, offices_without_ballots(seen))])
     refuse(_in_the_other_order(line, contests, seats))
-    signs = signs_seen(parts)
-    if line.legend is None and "√" in signs and "○" not in signs and "√" not in legend.meanings:
+    signs = {dict(legend.typed).get(sign, sign) for sign in signs_seen(parts)}
+    if line.legend is None and "√" in signs and "○" not in signs:
         raise Problems([_other_signs(line, seats)])
     doubts = [one for contest in contests for one in unsure_people(contest, parts, line.paths[0])]
     election = trial_election(contests, seats, L1, None, date.today())
@@ -145,7 +152,11 @@ def _in_the_other_order(line: Line, contests: Sequence[ContestSeen], seats: Sequ
 
 
 def _parted_by_spaces(line: Line, seats: Sequence[int] | None) -> list[Problem]:
-    """Refuse `--seats 7 5`, whose second number arrives as a file."""
+    """Refuse `--seats 7 5` and `--typed 1=○ 0=×`, whose second halves arrive as files."""
+    pairs = [path for path in line.paths if line.typed and "=" in path and not Path(path).exists()]
+    if seats and pairs and (files := [path for path in line.paths if path not in pairs]):
+        meant = replace(line, paths=files, typed=",".join((line.typed or "", *pairs))).with_seats(seats)
+        return [error("T125", files[0], say("--typed 的几项之间要写逗号，不留空格"), say("输入：{line}", line=meant))]
     more = [path for path in line.paths if path.isdecimal() and len(path) < 5 and not Path(path).exists()]
     files = [path for path in line.paths if path not in more]
     if not (seats and more and files):
@@ -202,7 +213,7 @@ def _seats_missing(
 
 def _other_signs(line: Line, seats: Sequence[int]) -> Problem:
     found = say("选票上画的是√，没有○")
-    remedy = say("选举办法规定赞成画√的，输入：{line} --legend L2", line=line.with_seats(seats))
+    remedy = say("选举办法规定赞成画√的，输入：{line}", line=line.with_legend(seats, "L2"))
     typed = replace(line, typed=",".join(filter(None, (line.typed, "√=○")))).with_seats(seats)
     typist = say("票上画的是○、录入员录成了√的，输入：{line}", line=typed)
     return error("T126", line.paths[0], found, say("{first}；{then}", first=typist, then=remedy))

@@ -63,7 +63,7 @@ LegendOption = Annotated[
     typer.Option("--legend", metavar="L1|L2|L3", help="和 --seats 合用：画票符号（默认 L1：○×）", show_default=False),
 ]
 Typed = Annotated[
-    str | None,
+    list[str] | None,
     typer.Option(
         "--typed", metavar="1=○,0=×", help="和 --seats 合用：录入员用的记号，各代替选票上的哪个符号", show_default=False
     ),
@@ -157,7 +157,9 @@ def command(
             raise
         from tally.cli.trial import try_count
 
-        try_count(console, paths, second or [], places, present, legend, engine, missing, collected, typed)
+        try_count(
+            console, paths, second or [], places, present, legend, engine, missing, collected, ",".join(typed or ())
+        )
         return
     if of_a_trial:
         raise MisuseError(say("只在没有选举目录时写；这里有 {file}，以它为准", file=file), of_a_trial)

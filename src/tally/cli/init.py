@@ -47,7 +47,7 @@ LegendOption = Annotated[
     str | None, typer.Option("--legend", metavar="L1|L2|L3", help="画票符号（默认 L1：○×）", show_default=False)
 ]
 Typed = Annotated[
-    str | None,
+    list[str] | None,
     typer.Option("--typed", metavar="1=○,0=×", help="录入员用的记号，各代替选票上的哪个符号", show_default=False),
 ]
 
@@ -82,13 +82,14 @@ def command(
     from tally.records.beside.superseded import note_made
 
     check_legend(legend)
-    own_signs = with_typed(legend, typed).typed
+    pairs = ",".join(typed or ())
+    own_signs = with_typed(legend, pairs).typed
     if from_ and Path(folder).is_file():
         raise MisuseError(say("先写新建的目录，再写录入表：tally init 柳溪镇 --from {file}", file=argument(from_[0])))
     directory, given = Path(folder), None if seats is None else seats_of(seats)
     others = (("entitled", entitled), ("congress", congress), ("title", title))
     found = (
-        ballots_alone(console, Line(f"init {argument(folder)}", from_, present, legend, others, typed), given)
+        ballots_alone(console, Line(f"init {argument(folder)}", from_, present, legend, others, pairs), given)
         if from_
         else None
     )

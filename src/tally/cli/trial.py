@@ -90,7 +90,7 @@ def try_count(
     thoughts = second_thoughts(canvass, record, trial=True)
     later = (replace(one, remedy=_BARE_NAMES) if is_of_bare_names(one) else one for one in thoughts)
     strange += (*found.doubts, *(one for one in later if (one.code, one.found.values.get("name")) not in asked))
-    legends = [] if legend else [*_other_legends(canvass, paths[0], typed.with_seats(found.seats))]
+    legends = [] if legend else [*_other_legends(canvass, paths[0], typed, found.seats)]
     remarks = [one for one in not_asked_again(canvass, strange) if not is_of_a_folder(one.code, one.place)]
     if console.as_json:
         kept = (one for one in record["problems"] if not is_of_a_folder(one["code"], one["place"]))
@@ -122,13 +122,13 @@ def try_count(
         raise typer.Exit(NEEDS_PEOPLE)
 
 
-def _other_legends(canvass: Canvass, where: str, line: str) -> Iterator[Problem]:
+def _other_legends(canvass: Canvass, where: str, line: Line, seats: Sequence[int]) -> Iterator[Problem]:
     """Ask whether the ballots follow another legend than the usual one, which nobody has confirmed (T126)."""
     foreign = [one for one in canvass.remarks if one.code == "T681"]
-    unmarked = say("选举办法规定赞成不画符号的，输入：{line} --legend L3", line=line)
+    unmarked = say("选举办法规定赞成不画符号的，输入：{line}", line=line.with_legend(seats, "L3"))
     blank = {one.place for one in canvass.remarks if one.code == "T875"}
     if ticked := [one.place for one in foreign if "√" in str(one.found)]:
-        remedy = say("选举办法规定赞成画√的，输入：{line} --legend L2", line=line)
+        remedy = say("选举办法规定赞成画√的，输入：{line}", line=line.with_legend(seats, "L2"))
         yield warning("T126", ticked[0].partition(" › ")[0], say("选票上有√也有○，试算把○当作赞成"), remedy)
     elif any('= "○"' in str(one.remedy) for one in foreign):  # the approvals are there, in a typist's words
         return
@@ -180,7 +180,7 @@ def _without_a_folder(problem: Problem, line: str) -> Problem:
         return problem
     remedy = say("{remedy}。还没有 election.toml，先输入：{line}", remedy=problem.remedy, line=line)
     if options := " / ".join(f"--typed {argument(one)}" for one in dict.fromkeys(options_in(problem.remedy))):
-        remedy = say("{remedy}。只试算，在这条命令后面加 {options}", remedy=remedy, options=options)
+        remedy = say("{remedy}。只试算，照同样的意思在刚才的命令后面加 {options}", remedy=remedy, options=options)
     return replace(problem, remedy=remedy)
 
 

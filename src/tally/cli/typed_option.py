@@ -8,7 +8,7 @@ from contextlib import suppress
 from dataclasses import replace
 
 from tally.cli.usage import MisuseError
-from tally.domain.legend import LEGENDS, WORDS, Legend, fold
+from tally.domain.legend import LEGENDS, WORDS, Legend, Mark, fold
 from tally.domain.message import Message, say
 from tally.domain.regex import regex
 
@@ -28,13 +28,26 @@ def with_typed(legend: str | None, typed: str | None) -> Legend:
         if len(drawn) != 1 or drawn[0] not in adopted.meanings or found.setdefault(own, drawn[0]) != drawn[0]:
             signs = tuple(sign for sign in adopted.meanings if sign)
             how = say(
-                "等号前写录入的记号，等号后写选票上的符号（{signs}；没有画的不写），每个记号一次，例如 1=○,0=×",
+                "等号前写录入的记号，等号后写选票上的符号（{signs}；没有画的不写），每个记号一次，例如 {example}",
                 signs=signs,
+                example=f"1={adopted.approve[0]},0={adopted.oppose[0]}",
             )
             raise MisuseError(how, "--typed")
         if own in adopted.meanings or own in WORDS:
             raise MisuseError(say("“{sign}”已经有规定的含义", sign=own), "--typed")
     return replace(adopted, typed=tuple(sorted(found.items())))
+
+
+def under(legend: str, typed: str | None) -> str | None:
+    """Return the option as it was meant under L1, for another legend: what stood for approving still does.
+
+    >>> under("L2", "1=O,0=×,2="), under("L3", "1=○,0=×")
+    ('0=×,1=√,2=○', '0=×,1=')
+    """
+    usual, other = with_typed(None, typed), LEGENDS[legend]
+    drawn = {Mark.APPROVE: other.approve, Mark.OPPOSE: other.oppose, Mark.ABSTAIN: other.abstain}
+    pairs = ((own, usual.meanings[sign]) for own, sign in usual.typed if own not in other.meanings)
+    return ",".join(f"{own}={drawn[mark][0]}" for own, mark in pairs) or None
 
 
 def options_in(remedy: object) -> Iterator[str]:

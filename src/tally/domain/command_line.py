@@ -15,6 +15,6 @@ def argument(path: object, system: str = os.name) -> str:
     一组.xlsx '一组 (1).xlsx' "一组 (1).xlsx"
     """
     text = str(path)
-    if _SPECIAL.isdisjoint(text):
+    if _SPECIAL.isdisjoint(text) and (system == "nt" or "\\" not in text):
         return text
     return f'"{text}"' if system == "nt" else shlex.quote(text)

@@ -39,7 +39,7 @@ from tally.domain.frozen import frozen
 from tally.domain.legend import Legend, fold
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, place, refuse, warning
-from tally.sheets.grid import Grid
+from tally.sheets.grid import Grid, Texts
 from tally.sheets.parquet import COLUMNAR, ColumnFile, sha256_of
 from tally.sheets.paths import SheetPath
 from tally.sheets.stored import StoredWorkbook
@@ -110,8 +110,16 @@ class FileSeen:
         return (*dict.fromkeys((*self.problems, *inside)),)  # a shared 票号 is read once for each contest
 
 
-def inspect_file(target: SheetPath, election: Election | None = None, opened: Workbook | None = None) -> FileSeen:
-    """Look into a file; of an election's candidates where it is given, else of whatever the headings name."""
+def inspect_file(
+    target: SheetPath,
+    election: Election | None = None,
+    opened: Workbook | None = None,
+    typed: Mapping[str, str] | None = None,
+) -> FileSeen:
+    """Look into a file; of an election's candidates where it is given, else of whatever the headings name.
+
+    `typed` are the typists' own signs, each with the one drawn.
+    """
     shown = target.file.name
     if target.file.suffix.lower() in COLUMNAR:
         return _columns_seen(target, shown, election)
@@ -134,10 +142,21 @@ def inspect_file(target: SheetPath, election: Election | None = None, opened: Wo
             continue
         if target.area is not None:
             grid = within(grid, target.area)
+        grid = _as_drawn(grid, typed) if typed else grid
         beside = shown if named and name not in named else None
         sheets.append(_sheet(grid, name, place(shown, "" if delimited else name), election, beside))
     apart = target.sheet is None and isinstance(workbook, StoredWorkbook) and workbook.apart
     return FileSeen(shown, workbook.sha256, tuple(sheets), workbook.problems, apart)
+
+
+def _as_drawn(grid: Grid, typed: Mapping[str, str]) -> Grid:
+    """Return a sheet with the signs that words of the typists' stand for: 不选 or OK looks like no sign."""
+    words = {own: drawn for own, drawn in typed.items() if len(own) > 1 and not own.isdecimal()}
+    cells = {code: words[own] for code in grid.texts.words if (own := fold(grid.texts[code])) in words}
+    texts = [*grid.texts, *sorted({*cells.values()}.difference(grid.texts))]
+    codes = np.arange(len(grid.texts), dtype=grid.codes.dtype)
+    codes[[*cells]] = [*map(texts.index, cells.values())]
+    return replace(grid, codes=codes[grid.codes], texts=Texts(texts))
 
 
 def _columns_seen(target: SheetPath, shown: str, election: Election | None) -> FileSeen:

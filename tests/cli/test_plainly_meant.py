@@ -23,17 +23,6 @@ def codes(folder: Path, rows: list[tuple[object, ...]], present: int = 10) -> se
     return {one["code"] for one in run.json["problems"] if one["severity"] != "info"}
 
 
-@pytest.mark.parametrize("last", [("以下空白",), (None, "（以下无正文）"), tuple("以下空白")])
-def test_nothing_more_behind_a_number_that_the_form_had_ready(last: tuple[object, ...], tmp_path: Path) -> None:
-    rows = ballot_rows(TEN, HEAD)
-    assert codes(tmp_path / "a", [*rows, (11, *last)]) == codes(tmp_path / "b", rows)
-
-
-@pytest.mark.parametrize("last", [[(11, "以下空白", "○")], [(11, "以下空白"), (12,)], [(11, "空白")]])
-def test_a_row_that_may_still_be_a_ballot(last: list[tuple[object, ...]], tmp_path: Path) -> None:
-    assert "T339" in codes(tmp_path, [*ballot_rows(TEN, HEAD), *last])
-
-
 def test_nothing_more_as_the_remark_on_a_last_ballot_without_marks(tmp_path: Path) -> None:
     assert "T338" in codes(tmp_path, [*ballot_rows(TEN, (*HEAD, "备注")), (11, *[None] * len(NAMES), "以下空白")])
 

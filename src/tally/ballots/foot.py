@@ -100,9 +100,7 @@ def without_foot(grid: Grid, rows: Rows, number: int | None, marks: Collection[i
     for at in reversed(range(len(rows))):
         if dropped[at] or not grid.codes[:, rows[at]].any():
             continue
-        row = int(rows[at])
-        closing = number is not None and _closes(grid, row, number, marks)
-        if not (closing or _is_remark(grid, row, marks) or _is_signed_below(grid, row, number)):
+        if not (_is_remark(grid, int(rows[at]), marks) or _is_signed_below(grid, int(rows[at]), number)):
             break
         dropped[at] = True
         dropped[at - 1] |= number is not None and _is_left_free(grid, int(rows[at - 1]))
@@ -116,14 +114,6 @@ def without_foot(grid: Grid, rows: Rows, number: int | None, marks: Collection[i
     return kept, problems + (
         below_the_totals(grid, rows, dropped) if number is None else bare_labels(grid, rows, dropped, number, marks)
     )
-
-
-def _closes(grid: Grid, row: int, number: int, marks: Collection[int]) -> bool:
-    """Whether 以下空白 stands in place of the marks, behind a 票号 which the form had ready. As a remark it may be
-    that on a last ballot without any mark."""
-    rest = "".join(text for at, text in enumerate(grid.row_texts(row)) if at != number)
-    in_place = any(grid.text(row, at).strip() for at in marks)
-    return in_place and grid.text(row, number).strip().isdecimal() and NO_MORE.fullmatch(fold(rest)) is not None
 
 
 def _is_left_free(grid: Grid, row: int) -> bool:

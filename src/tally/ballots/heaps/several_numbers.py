@@ -189,9 +189,8 @@ def _times_so_many(numbers: Sequence[str]) -> dict[int, int]:
     counts = [int(said["count"]) for said in found.values()]
     numbering = len(counts) > 1 and counts == sorted(counts) and counts[-1] - counts[0] <= 2 * len(counts)
     uneven = not numbering and max(counts) > _A_FEW
-    return {
-        at: int(said["count"]) for at, said in found.items() if int(said["count"]) > 1 and (said["times"] or uneven)
-    }
+    heaps = (at for at, said in found.items() if uneven or (said["times"] and len(found) > 1))  # else T885 asks
+    return {at: size for at in heaps if (size := int(found[at]["count"])) > 1}
 
 
 def _rises(text: str) -> bool:

@@ -11,7 +11,7 @@ _ADDED = regex(
     "|来源(详情|渠道)?|(提交|填写|答题)?渠道|来自ip|ip(地址)?|地理位置|省份|城市|设备(类型|型号)?|浏览器|操作系统|总分|得分|(答卷)?状态"
     "|timestamp|(start|completion|submission|lastmodified|submit|created)time|source|totalpoints|score|quizfeedback"
 )
-_WHO = regex(
+WHO = regex(
     "(提交|填写|答题|作答|回答|填报)(者|人|用户)(id|昵称|姓名)?|用户(名|id|昵称)?|(微信)?(昵称|openid)|电子邮件(地址)?|邮箱(地址)?"
     "|姓名|名称|手机号?码?|电话|e?-?mail(address)?|name|respondent|username"
 )
@@ -34,7 +34,7 @@ def noted_columns(headings: Sequence[str]) -> frozenset[int]:
     ([1, 2], [])
     """
     added = {at for at, heading in enumerate(headings) if _ADDED.fullmatch(heading)}
-    who = (at for at, heading in enumerate(headings) if _WHO.fullmatch(heading) or ACCOUNT.fullmatch(heading))
+    who = (at for at, heading in enumerate(headings) if WHO.fullmatch(heading) or ACCOUNT.fullmatch(heading))
     return frozenset({*added, *who} if added else ())
 
 

@@ -5,12 +5,13 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Container, Iterator, Mapping, Sequence
-from itertools import pairwise
+from itertools import chain, pairwise
 
 import numpy as np
 
 from tally.ballots.answers.moments import HandedIn, is_the_day, moment_in
-from tally.ballots.answers.senders import COUNTING, ONCE, TOOK, accounts, of_nobody
+from tally.ballots.answers.senders import COUNTING, ONCE, TOOK, accounts, of_nobody, own_codes
+from tally.ballots.answers.unfinished import never_handed_in
 from tally.ballots.form_headings import NUMBERED, noted_columns
 from tally.ballots.headings import BOOKKEEPING, HEADER_WITHIN, folded
 from tally.domain.election import Election
@@ -105,7 +106,7 @@ def _of_a_form(grid: Grid, roster: Container[str]) -> Iterator[Problem]:
     headings = [*map(folded, grid.row_texts(0))]
     noted = noted_columns(headings) | {at for at, heading in enumerate(headings) if heading == _VOTED_AT}
     yield from [*_of_one_account(grid)] or _of_one_address(grid, headings)
-    yield from [*_tried_out(grid, sorted(noted))] or of_nobody(grid, roster)
+    yield from [*_tried_out(grid, sorted(noted))] or [*of_nobody(grid, roster)] or never_handed_in(grid, headings)
     tried = (1, grid.rows // 2, grid.rows - 1)  # paper ballots may stand at either end
     for column in sorted(at for at in noted if any(moment_in(grid.text(row, at)) for row in tried))[:1]:
         moments = {row: one for row, text in enumerate(grid.column_texts(column, 1), 1) if (one := moment_in(text))}
@@ -119,7 +120,7 @@ def _of_one_account(grid: Grid) -> Iterator[Problem]:
 
     The rows are named, never the account: the ballot is secret.
     """
-    for column, who in accounts(grid):
+    for column, who in chain(accounts(grid), own_codes(grid)):
         times = Counter(who.values())
         if again := tuple(grid.address(row) for row, text in who.items() if times[text] > 1):
             found = say("有{count}行的提交者与别的行相同，都已计入：{rows}", count=len(again), rows=again[:_NAMED])

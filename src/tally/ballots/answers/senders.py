@@ -9,7 +9,7 @@ from dataclasses import field
 from string import digits
 
 from tally.ballots.answers.same_second import Answer, answer_of, beyond_chance
-from tally.ballots.form_headings import ACCOUNT, NUMBERED, noted_columns
+from tally.ballots.form_headings import ACCOUNT, NUMBERED, WHO, noted_columns
 from tally.ballots.headings import folded
 from tally.domain.election import Standing
 from tally.domain.frozen import frozen
@@ -31,6 +31,14 @@ _TYPISTS = 4  # more who each answered once are electors, however often another 
 COUNTING = frozenset({*NUMBERED, "序号", "编号", "票号"})
 TOOK = regex("用时|所用时间|时长|开始时间|starttime")
 _TIMED = regex("用时|时间|时长|time")
+_AN_ID = regex(
+    r"[帐账]号|标识|设备[号码]|卡号|(qq|钉钉|企业微信)号?$|(union|open|user|u|用户|钉钉|设备)id$"
+)  # headings
+_A_CODE = regex(r"(?a)(?=.*\d)(?!\d{1,4}[-/.]\d\d?\b)[\w@.+=-]{4,64}")  # no day, no address in a network
+_FREE = regex("来源详情|自定义|附加参数")  # headings: the link that was sent to somebody may fill these
+_NO_CODES = regex("委|选|赞成|同意|反对|弃权|年|月|日|时|time|分|ip")  # headings
+_NO_CODE = frozenset({"N/A", "直接访问", "无"})
+_MANY, _AGAIN = 10, 3  # answers; how often one person may have sent them
 _TO_THE_SECOND, _IN_A_ROW = r"\d:\d\d:(?!00)\d\d", 3
 
 
@@ -56,11 +64,41 @@ def accounts(grid: Grid) -> Iterator[tuple[int, dict[int, str]]]:
     exported = noted_columns(headings)
     for column, heading in enumerate(headings):
         sends = ACCOUNT.fullmatch(heading) and (exported or _SENDS.search(heading))
-        texts = grid.column_texts(column, 1) if sends else []
-        bare = enumerate(("".join(text.split()) for text in texts), 1)
-        who = {row: text for row, text in bare if not re.search(_NOBODY, text)}
-        if 2 * len(times := Counter(who.values())) > len(who) or [*times.values()].count(1) > _TYPISTS:
+        who = (
+            _senders(grid, column) if sends or (exported and (WHO.fullmatch(heading) or _AN_ID.search(heading))) else {}
+        )
+        times = Counter(who.values())
+        electors = 2 * len(times) > len(who) or [*times.values()].count(1) > _TYPISTS
+        if electors or _all_came_again(grid, who, sorted({column, *exported})):
             yield column, who
+
+
+def own_codes(grid: Grid) -> Iterator[tuple[int, dict[int, str]]]:
+    """Yield like `accounts` the other columns of an export in which nearly every answer has a code of its own.
+
+    No list of headings ends. Another export may give out the same codes, so these tell of one sheet only.
+    """
+    headings = [*map(folded, grid.row_texts(0))]
+    for column, heading in enumerate(headings) if noted_columns(headings) and grid.rows <= _MOST else ():
+        if heading in COUNTING or _NO_CODES.search(heading) or len(grid.used(grid.codes[column])) < _MANY:
+            continue
+        who = _senders(grid, column)
+        times = Counter(who.values())
+        coded = _FREE.search(heading) or all(map(_A_CODE.fullmatch, times))
+        if coded and 4 * len(times) > 3 * len(who):  # what many have is the form's word for nobody
+            yield column, {row: text for row, text in who.items() if times[text] <= _AGAIN and text not in _NO_CODE}
+
+
+def _senders(grid: Grid, column: int) -> dict[int, str]:
+    bare = enumerate(("".join(text.split()) for text in grid.column_texts(column, 1)), 1)
+    return {row: text for row, text in bare if not re.search(_NOBODY, text)}
+
+
+def _all_came_again(grid: Grid, who: Mapping[int, str], noted: Sequence[int]) -> bool:
+    """Whether many people have each answered two or three times. The rows of one answer would share what is `noted`."""
+    people = len({*who.values()})
+    repeated = people > _MANY and _AGAIN * people >= len(who)
+    return repeated and len({grid.codes[[*noted], row].tobytes() for row in who}) == len(who)
 
 
 def of_nobody(grid: Grid, roster: Container[str]) -> Iterator[Problem]:

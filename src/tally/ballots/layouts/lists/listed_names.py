@@ -22,6 +22,7 @@ NONE = regex(r"(全部|全体|均|都)(不同意|不赞成|反对)|(不同意|�
 WRITTEN_IN = regex(r"(?:其[他它]|另选)[^〖〗、，,;；|┋]{0,12}〖([^〖〗]+)〗")  # a form's option with a blank to fill
 ABSTAINED = regex(r"(全部|全体|均|都)?弃权|空白|空白票|白票")
 EXCEPT = regex(r"除了?\s*(.+?)\s*(以外|之外|外)\s*[，,、]?\s*(其余|其他)?(全部|全体|均|都|全)?(同意|赞成)", re.DOTALL)
+BOX = regex("([☑☐□])")
 _STROKE = regex(r"(?<=[\u4e00-\u9fff]{2})/(?=[\u4e00-\u9fff]{2})")
 _NOTES = regex(r"(?<=[\u4e00-\u9fff])[(（]([^()（）、，,]{1,20}[、，,][^()（）]{1,30})[)）]")
 _PADDED = regex(r"(?<![\u4e00-\u9fff])([\u4e00-\u9fff])[ 　]{1,4}([\u4e00-\u9fff])(?![\u4e00-\u9fff])")  # 白　露
@@ -50,6 +51,7 @@ def read_names(text: str, keys: Mapping[str, int], word: str) -> Said:
     >>> read_names("甲　一 乙二", keys, "赞成").words, read_names("甲一、王五", keys, "赞成").unknown
     ({0: '赞成', 1: '赞成'}, '王五')
     """
+    text = _ticked(text, keys)
     bare = "".join(text.split())
     if bare.endswith(("..", "…", "。。")):  # cut short where it was copied from
         return Said({}, "", text.strip())
@@ -71,6 +73,19 @@ def read_names(text: str, keys: Mapping[str, int], word: str) -> Said:
         return Said(dict.fromkeys(inner.words, OPPOSE), APPROVE, inner.unknown, inner.twice)
     listed = _listed(text, keys)
     return Said(dict.fromkeys(listed.words, word), "", listed.unknown, listed.twice)
+
+
+def _ticked(text: str, keys: Mapping[str, int]) -> str:
+    """Return the ticked names of a cell that has each behind its box, and any other cell as it is.
+
+    >>> [_ticked(text, {"甲一": 0, "乙二": 1}) for text in ("☑甲一 ☐乙二", "☐甲一、☐乙二", "☑甲一 ☐王五", "☐甲一 乙二")]
+    ['甲一', '无', '☑甲一 ☐王五', '☐甲一 乙二']
+    """
+    before, *boxed = BOX.split(text)
+    names = [name.strip().rstrip("、，,;；") for name in boxed[1::2]]
+    if before.strip() or not names or any(find_person(name, keys) is None for name in names):
+        return text
+    return "、".join(name for box, name in zip(boxed[::2], names, strict=True) if box == "☑") or "无"
 
 
 def _listed(text: str, keys: Mapping[str, int]) -> Said:
@@ -98,7 +113,7 @@ def parted(text: str, keys: Mapping[str, int], signs: Sequence[re.Pattern[str]] 
 
 def names_in(cells: Iterable[str]) -> list[str]:
     """Return the names in cells when nobody has said whose they are: a stroke parts them where nothing else does."""
-    texts = [_PADDED.sub(r"\1\2", _notes_whole(WRITTEN_IN.sub("", text))) for text in cells]
+    texts = [_PADDED.sub(r"\1\2", _notes_whole(BOX.sub("、", WRITTEN_IN.sub("", text)))) for text in cells]
     texts = [text for text in texts if not is_remark(text)]  # a signature below the ballots
     texts = [text for text in texts if not any(words.fullmatch(text.strip()) for words in (ALL, NONE, ABSTAINED))]
     texts = [but[1] if (but := EXCEPT.fullmatch(text.strip())) else text for text in texts]

@@ -30,7 +30,7 @@ from tally.ballots.layouts.layout import (
 )
 from tally.ballots.layouts.lists.crossed_out import crossed_out_instead
 from tally.ballots.layouts.lists.figures_before import figures_before_names
-from tally.ballots.layouts.lists.listed_names import ABSTAINED, ALL, EXCEPT, WRITTEN_IN, Said, parted, read_names
+from tally.ballots.layouts.lists.listed_names import ABSTAINED, ALL, BOX, EXCEPT, WRITTEN_IN, Said, parted, read_names
 from tally.ballots.layouts.lists.named_amiss import LOOK_THEM_UP, approved_unnamed, blank_in_words, gaps, misnumbered
 from tally.ballots.layouts.lists.qualified_lists import qualified_lists
 from tally.ballots.next_table import tables_abreast
@@ -200,7 +200,7 @@ def _over_names(text: str) -> str:
 
 def _named(cells: set[str], contest: Contest) -> int:
     keys = keys_of(contest)
-    listed = (but[1] if (but := EXCEPT.fullmatch(cell.strip())) else cell for cell in cells)
+    listed = (but[1] if (but := EXCEPT.fullmatch(cell.strip())) else BOX.sub("、", cell) for cell in cells)
     return sum(hits([*parted(cell, keys), *cell.split()], keys) > 0 or bool(ALL.search(cell)) for cell in listed)
 
 

@@ -33,6 +33,7 @@ def command(
 
     退出状态：0 都符合（或只有提醒、已经批准）；1 有不符合的。
     """
+    from tally.cli.result import show_beside_lists
     from tally.folder.election import read_election
     from tally.folder.location import find_election
     from tally.handover.election_papers import vote_on_method
@@ -43,6 +44,7 @@ def command(
     from tally.rules.rulebook import rule_book
 
     read = read_election(find_election(election))
+    show_beside_lists(console, read)
     console.tell((*read.remarks, *margin_in_doubt(read)))
     book = rule_book(read)
     record = None if before and not after else _record(read.folder, asked=after)

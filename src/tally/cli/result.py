@@ -15,6 +15,7 @@ from tally.domain.problem import Problem, Severity
 if TYPE_CHECKING:
     from tally.ballots.notes.unused_text import Unused
     from tally.counting.canvass import Canvass
+    from tally.domain.election import Election
 
 NEEDS_PEOPLE = 3
 
@@ -91,6 +92,20 @@ def show_unused(console: Console, unused: Iterable[Unused]) -> None:
 
     for line in account(unused, whole=console.verbose):
         console.note(line)
+
+
+def show_beside_lists(console: Console, election: Election) -> None:
+    """Put what else the candidate lists hold before whoever proves a margin with them. Most hold nothing else, and
+    then no array library is loaded."""
+    passed_over = any(one.code in ("T254", "T258") for one in election.remarks)
+    if passed_over or any(who.remark for contest in election.contests for who in contest.candidates):
+        from tally.ballots.notes.unused_account import account
+        from tally.ballots.notes.unused_text import beside_candidates, remarks_on_candidates
+
+        unused = (*remarks_on_candidates(election, election.remarks), *beside_candidates(election))
+        heading = say("名单里另外写着这些，请过目；关系到谁是候选人的，改好名单再核对：")
+        for line in account(unused, whole=console.verbose, heading=heading):
+            console.note(line)
 
 
 def unsaid(console: Console, remarks: Iterable[Problem]) -> None:

@@ -111,6 +111,7 @@ def _reading(book: RuleBook, kind: Kind, office: str) -> Iterator[Message]:
 
 
 def _of_election(given: str | None, console: Console) -> list[Verdict]:
+    from tally.cli.result import show_beside_lists
     from tally.folder.election import read_election
     from tally.folder.location import find_election
     from tally.rules.candidate_surplus import contest_surplus, surplus_is_required
@@ -118,6 +119,7 @@ def _of_election(given: str | None, console: Console) -> list[Verdict]:
 
     election = read_election(find_election(Path(given) if given else None))
     book = rule_book(election)
+    show_beside_lists(console, election)
     console.tell((*election.remarks, *_doubts(election, book)))
     verdicts = []
     for contest in election.contests:

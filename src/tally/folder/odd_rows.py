@@ -38,6 +38,16 @@ def headed_again(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
                 return
 
 
+def after_the_end(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
+    """Warn of the first person below a row 以下空白 (T278): whoever closed the list there did not mean them."""
+    for before, row in pairwise(rows):
+        if any("以下空白" in "".join(table.rows[at]).replace(" ", "") for at in range(before.number + 1, row.number)):
+            found = say("“{name}”写在“以下空白”的下面，仍算候选人", name=quoted(row["name"]))
+            remedy = say("不是候选人的，删去这一行；是的，删去“以下空白”")
+            yield warning("T278", table.place(row.number, row.columns["name"]), found, remedy)
+            return
+
+
 def listed_twice(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
     """Warn of two names with one number of an identity card (T281); the number itself is never shown."""
     known: dict[str, Row] = {}

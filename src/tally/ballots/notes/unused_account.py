@@ -14,6 +14,7 @@ from tally.domain.regex import regex
 from tally.names.titles import is_likely_name
 
 _SHOWN, _IN_A_LINE, _PLACES = 12, 4, 3  # texts, and places of one text
+_HEADING = say("表里另外写着这些，请过目；关系到票怎样算的，改好再计：")
 _AMISS = regex("[反错漏废]|对调|无效")  # 何陈反 is made like a name
 _FILLED_IN = regex(r"第?[\d一二三四五六七八九十]{1,3}(?=组)|[党纪]委|(?<=[人员][:：])\s?(\w{2,3})")
 _USUAL = regex(  # titles, signatures and days
@@ -22,8 +23,8 @@ _USUAL = regex(  # titles, signatures and days
 )
 
 
-def account(unused: Iterable[Unused], *, whole: bool = False) -> Iterator[Message]:
-    """Yield a heading and a line for each place: a dozen texts, the first of every place before any second, or the
+def account(unused: Iterable[Unused], *, whole: bool = False, heading: Message = _HEADING) -> Iterator[Message]:
+    """Yield a `heading` and a line for each place: a dozen texts, the first of every place before any second, or the
     `whole` account. What several places have alike is said once, with their names."""
     alike: dict[object, list[Unused]] = {}
     for one in dict.fromkeys(unused):
@@ -63,7 +64,7 @@ def account(unused: Iterable[Unused], *, whole: bool = False) -> Iterator[Messag
     for *_, at, text in ranked if whole else ranked[:room]:
         chosen.setdefault(at, []).append(text)
     if alike:
-        yield say("表里另外写着这些，请过目；关系到票怎样算的，改好再计：")
+        yield heading
     for at, texts in chosen.items():
         one = told[at][0]
         if len(texts) < len(one.texts):

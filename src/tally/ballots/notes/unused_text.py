@@ -53,6 +53,7 @@ _OF_THE_COVER = regex(
     r"(录入|复核|监票)人：|第\W*\w?\W*份录入\W*共\W*\w?\W*份|选票类别|应[选到]|候选人|实到|发出|收回|已录入|[有无]效|核对|相符|一致"
     r"|不?赞成|弃权|\W*(（空白）)?\W*"
 )
+_A_TITLE = regex("(?s)(?!.*(初步|考察|草案|讨论稿)).*名单")  # of the list itself, and not of one that came before it
 _A_LABEL = 4  # characters of a sheet's name, as 纪委委员
 _UNNAMED = regex(r"(?i)(sheet|工作表) ?\d+( \(\d+\))?|WpsReserved_\w+")
 _A_PICTURE = "[图片或图形]"
@@ -246,7 +247,7 @@ def beside_candidates(election: Election) -> Iterator[Unused]:
             for grid in map(book.grid, book.sheet_names[:_FEW]):
                 rows = [_texts(grid, grid.codes[:, row]) for row in _ends(np.arange(grid.rows))]
                 apart = [texts for texts in rows if listed.isdisjoint(map(name_key, texts))]
-                notes = (texts for texts in apart if 0 < len(texts) <= 2 and not texts[-1].endswith("名单"))
+                notes = (texts for texts in apart if 0 < len(texts) <= 2 and not _A_TITLE.fullmatch(texts[-1]))
                 lines = (quoted_line(texts) for texts in notes if not is_likely_name(texts[-1]))  # of another vote
                 undoing = (line for line in _undoing(texts for texts in apart if texts[2:]) if "票" in line)
                 if NUMBER_HEADING not in grid.texts:

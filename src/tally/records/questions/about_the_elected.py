@@ -8,7 +8,7 @@ from itertools import chain, islice
 from typing import Any
 
 from tally.counting.canvass import Canvass, ContestResult
-from tally.counting.strangers import empty_columns, misspelt_candidates
+from tally.counting.strangers import empty_columns, misspelt_candidates, not_printed
 from tally.domain.problem import Problem
 from tally.records.questions.at_stake import is_told
 from tally.records.questions.bundles import bundles
@@ -64,6 +64,7 @@ def about_the_elected(canvass: Canvass, record: Mapping[str, Any], *, trial: boo
     problems += bundles(canvass, tuple(problems), trial=trial)
     if trial:
         return [*problems, *short_on_trial(canvass), *empty_columns(canvass), *other_order_on_trial(canvass)]
+    problems += not_printed(canvass)
     return [*problems, *short_of_people(canvass), *not_returned(canvass), *other_readings(canvass, record)]
 
 

@@ -40,6 +40,9 @@ def test_two_answers_with_one_code(heading: str, tmp_path: Path) -> None:
     ("heading", "cells"),
     [
         ("来源详情", [*CODES, "直接访问", "直接访问"]),
+        ("电话", [*CODES, "无", "无"]),
+        ("经度", [f"116.{4000 + at % 23}" for at in range(25)]),
+        ("设备号", CODES[:12] * 2),
         ("所用时间", [f"{100 + at % 23}s" for at in range(25)]),
         ("生辰", [f"19{50 + at % 23}-03" for at in range(25)]),
         ("支部", [f"ZB{at % 12:02}" for at in range(25)]),
@@ -58,6 +61,24 @@ def test_everybody_answered_twice_or_a_few_typed_for_all(tmp_path: Path) -> None
 def test_begun_and_never_handed_in(nothing: str | None, tmp_path: Path) -> None:
     ends = [nothing if at == 5 else moment(at, 12) for at in range(24)]
     assert asked(tmp_path, "提交时间", ends, time="开始时间") == ["有1行只有开始的时间，像是没有提交，都已计入：7行"]
+
+
+@pytest.mark.parametrize("cell", ["□{}、□{}、□{}", "☐{}、☐{}、☐{}", "□{}、□{}、□{}、□{}"])
+def test_boxes_that_may_be_bullets_are_no_blank_ballot(cell: str, tmp_path: Path) -> None:
+    rows = [("票号", "赞成的候选人"), (1, "、".join(NAMES[:3])), (2, cell.format(*NAMES)), (3, NAMES[3])]
+    a_workbook(a_folder(tmp_path, present=3) / "票.xlsx", {"党委委员": rows})
+    assert "T367" in tally("count", "票.xlsx", "--json", cwd=tmp_path).codes
+
+
+def test_overlapping_exports_where_few_gave_a_telephone_number(tmp_path: Path) -> None:
+    head = ("提交时间", "所用时间", "电话", "请选择您赞成的党委委员候选人")
+    rows = [
+        (moment(at), f"{20 + at}秒", f"1380000{at:04}" * (at in (0, 19)), NAMES[at * at % 7 % 4]) for at in range(20)
+    ]
+    a_folder(tmp_path, present=24)
+    a_workbook(tmp_path / "甲.xlsx", {"党委委员": [head, *rows[:12]]})
+    a_workbook(tmp_path / "乙.xlsx", {"党委委员": [head, *rows[8:]]})
+    assert "连时间都相同" in tally("count", "甲.xlsx", "乙.xlsx", cwd=tmp_path).err
 
 
 def test_every_name_behind_its_box(tmp_path: Path) -> None:

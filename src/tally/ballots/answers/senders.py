@@ -22,7 +22,8 @@ from tally.sheets.grid import Grid
 
 ONCE = say("一个人交了两次的，由监票人决定算哪一次，删去另一行")
 _ONLY_ELECTORS = say("不是选举人的票，不要录入；是选举人的，不用改")
-_NOBODY = r"^\W*$|匿名|[游访]客|未登录|^微信用户$|空\W|^(?!1\d\d\*{4}\d{4}$).*\*|anonym"  # 138****1234 is somebody
+# 138****1234 is somebody.
+_NOBODY = r"^(\W*|微信用户|无|没有|N/A|直接访问)$|匿名|[游访]客|未登录|空\W|^(?!1\d\d\*{4}\d{4}$).*\*|anonym"
 _SENDS = regex("提交|投票|微信|昵称|用户|手机|代表")  # 姓名 alone may head the candidates
 _A_GUEST = regex("[游访]客|未登录")
 _NAMED, _MOST = 6, 20_000  # rows
@@ -32,12 +33,11 @@ COUNTING = frozenset({*NUMBERED, "序号", "编号", "票号"})
 TOOK = regex("用时|所用时间|时长|开始时间|starttime")
 _TIMED = regex("用时|时间|时长|time")
 _AN_ID = regex(
-    r"[帐账]号|标识|设备[号码]|卡号|(qq|钉钉|企业微信)号?$|(union|open|user|u|用户|钉钉|设备)id$"
+    r"[帐账]号|(用户|设备)标识|设备[号码]|(qq|钉钉|企业微信)号?$|(union|open|user|u|用户|钉钉|设备)id$"
 )  # headings
-_A_CODE = regex(r"(?a)(?=.*\d)(?!\d{1,4}[-/.]\d\d?\b)[\w@.+=-]{4,64}")  # no day, no address in a network
+_A_CODE = regex(r"(?a)(?=.*\d)(?!\d{1,4}[-/.]\d+\b)[\w@.+=-]{4,64}")  # no day, fraction or network address
 _FREE = regex("来源详情|自定义|附加参数")  # headings: the link that was sent to somebody may fill these
-_NO_CODES = regex("委|选|赞成|同意|反对|弃权|年|月|日|时|time|分|ip")  # headings
-_NO_CODE = frozenset({"N/A", "直接访问", "无"})
+_NO_CODES = regex("委|选|赞成|同意|反对|弃权|年|月|日|时|time|分|ip|[编序]号|渠道")  # headings
 _MANY, _AGAIN = 10, 3  # answers; how often one person may have sent them
 _TO_THE_SECOND, _IN_A_ROW = r"\d:\d\d:(?!00)\d\d", 3
 
@@ -69,7 +69,7 @@ def accounts(grid: Grid) -> Iterator[tuple[int, dict[int, str]]]:
         )
         times = Counter(who.values())
         electors = 2 * len(times) > len(who) or [*times.values()].count(1) > _TYPISTS
-        if electors or _all_came_again(grid, who, sorted({column, *exported})):
+        if electors or ("设备" not in heading and _all_came_again(grid, who, sorted({column, *exported}))):
             yield column, who
 
 
@@ -86,7 +86,7 @@ def own_codes(grid: Grid) -> Iterator[tuple[int, dict[int, str]]]:
         times = Counter(who.values())
         coded = _FREE.search(heading) or all(map(_A_CODE.fullmatch, times))
         if coded and 4 * len(times) > 3 * len(who):  # what many have is the form's word for nobody
-            yield column, {row: text for row, text in who.items() if times[text] <= _AGAIN and text not in _NO_CODE}
+            yield column, {row: text for row, text in who.items() if times[text] <= _AGAIN}
 
 
 def _senders(grid: Grid, column: int) -> dict[int, str]:
@@ -124,7 +124,7 @@ def of_nobody(grid: Grid, roster: Container[str]) -> Iterator[Problem]:
 def senders_of(grid: Grid, contests: Iterable[str]) -> list[Senders]:
     """Return the columns of accounts on a sheet that holds ballots of these contests."""
     of = frozenset(contests)
-    return [
+    known = [
         Senders(
             grid.place(0, column),
             of,
@@ -132,7 +132,10 @@ def senders_of(grid: Grid, contests: Iterable[str]) -> list[Senders]:
             guests=_guests(grid, column),
         )
         for column, who in accounts(grid)
-    ] or [Senders(grid.place(0, 0), of, rows, by_time=True, answers=_answers(grid)) for rows in [_timed(grid)] if rows]
+    ]
+    if all(2 * len(one.rows) < grid.rows - 1 for one in known) and (rows := _timed(grid)):  # few have said who they are
+        known.append(Senders(grid.place(0, 0), of, rows, by_time=True, answers=_answers(grid)))
+    return known
 
 
 def _guests(grid: Grid, column: int) -> tuple[str, ...]:

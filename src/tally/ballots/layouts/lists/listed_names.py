@@ -76,14 +76,15 @@ def read_names(text: str, keys: Mapping[str, int], word: str) -> Said:
 
 
 def _ticked(text: str, keys: Mapping[str, int]) -> str:
-    """Return the ticked names of a cell that has each behind its box, and any other cell as it is.
+    """Return the ticked names of a cell that has every candidate behind a box, and any other cell as it is.
 
     >>> [_ticked(text, {"甲一": 0, "乙二": 1}) for text in ("☑甲一 ☐乙二", "☐甲一、☐乙二", "☑甲一 ☐王五", "☐甲一 乙二")]
     ['甲一', '无', '☑甲一 ☐王五', '☐甲一 乙二']
     """
     before, *boxed = BOX.split(text)
     names = [name.strip().rstrip("、，,;；") for name in boxed[1::2]]
-    if before.strip() or not names or any(find_person(name, keys) is None for name in names):
+    bullets = "□" in text and "☑" not in text  # they may stand before those who were chosen
+    if before.strip() or not names or bullets or {find_person(name, keys) for name in names} != {*keys.values()}:
         return text
     return "、".join(name for box, name in zip(boxed[::2], names, strict=True) if box == "☑") or "无"
 

@@ -21,13 +21,14 @@ HEAD, PEOPLE = ("姓名", "备注"), [(name,) for name in NAMES]
         ([HEAD, *PEOPLE[:3], (NAMES[3], "另有任用")], "另有任用"),
         ([HEAD, *PEOPLE, ("注：前3名为正式候选人",)], "前3名"),
         ([("党委委员候选人初步人选名单",), HEAD, *PEOPLE], "初步人选"),
-        ([("党委委员候选人名单",), HEAD, *PEOPLE], ""),
+        ([("党委委员候选人名单",), ("（按姓氏笔画为序）",), HEAD, *PEOPLE, ("以下空白",), ("填表人：江月明",)], ""),
     ],
 )
 def test_words_that_no_rule_knows(command: str, rows: list[tuple[str, ...]], words: str, tmp_path: Path) -> None:
-    a_workbook(a_folder(tmp_path) / "candidates.xlsx", {"党委委员": rows})
+    a_workbook(a_folder(tmp_path) / "candidates.xlsx", {"党委委员": rows, "家属": [("周小梅", "东村3组，低保户")]})
     run = tally(*command.split(), cwd=tmp_path)
     said = run.err + run.account
+    assert "低保" not in said
     assert words in said if words else "名单里另外写着" not in said
 
 

@@ -97,14 +97,13 @@ def show_unused(console: Console, unused: Iterable[Unused]) -> None:
 def show_beside_lists(console: Console, election: Election) -> None:
     """Put what else the candidate lists hold before whoever proves a margin with them. Most hold nothing else, and
     then no array library is loaded."""
-    passed_over = any(one.code in ("T254", "T258") for one in election.remarks)
-    if passed_over or any(who.remark for contest in election.contests for who in contest.candidates):
+    with_lines = {one.place.rpartition(" › ")[0] for one in election.remarks if one.code in ("T254", "T258")}
+    if with_lines or any(who.remark for contest in election.contests for who in contest.candidates):
+        from tally.ballots.notes.beside_lists import beside_lists
         from tally.ballots.notes.unused_account import account
-        from tally.ballots.notes.unused_text import beside_candidates, remarks_on_candidates
 
-        unused = (*remarks_on_candidates(election, election.remarks), *beside_candidates(election))
         heading = say("名单里另外写着这些，请过目；关系到谁是候选人的，改好名单再核对：")
-        for line in account(unused, whole=console.verbose, heading=heading):
+        for line in account(beside_lists(election, with_lines), whole=console.verbose, heading=heading):
             console.note(line)
 
 

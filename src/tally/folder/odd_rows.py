@@ -14,6 +14,7 @@ from tally.folder.people import FULL_ROWS
 from tally.sheets.table import Table
 
 _A_PAGE = 16  # people
+_THE_END = regex(r"以\s*下\s*(空\s*白|无正文|无内容)")
 _IDENTITY = regex(r"[1-9]\d{5}(19|20)\d{9}[\dXx]")
 _NO_PERSON_S = {
     "gender": regex(r"\d{5}|男\W女|[Xx×＊*]{2}"),
@@ -41,7 +42,7 @@ def headed_again(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
 def after_the_end(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
     """Warn of the first person below a row 以下空白 (T278): whoever closed the list there did not mean them."""
     for before, row in pairwise(rows):
-        if any("以下空白" in "".join(table.rows[at]).replace(" ", "") for at in range(before.number + 1, row.number)):
+        if any(_THE_END.search("".join(table.rows[at])) for at in range(before.number + 1, row.number)):
             found = say("“{name}”写在“以下空白”的下面，仍算候选人", name=quoted(row["name"]))
             remedy = say("不是候选人的，删去这一行；是的，删去“以下空白”")
             yield warning("T278", table.place(row.number, row.columns["name"]), found, remedy)

@@ -93,6 +93,8 @@ def below_one_team(folder: Path, lines: str, headings: str = HEADINGS[1], before
         "其他|钱夏至|冯小雪|高雨水;第二组|12|3|2",
         "自选人|钱夏至|冯小雪;|12|3",
         "钱夏至 12",
+        "其他|钱夏至|冯小雪|高雨水;第二代表团|12|3|2",
+        "其他|钱夏至|冯小雪|高雨水;赞成人数|12|3|2",
     ],
 )
 def test_votes_below_a_gap_are_said_not_to_count(lines: str, tmp_path: Path) -> None:

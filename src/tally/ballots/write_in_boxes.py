@@ -13,6 +13,7 @@ from itertools import takewhile
 
 import numpy as np
 
+from tally.ballots.ballot_columns import NUMBER_HEADING
 from tally.ballots.headings import HEADER_WITHIN, SIGN, WRITE_IN, is_write_in
 from tally.domain.regex import regex
 from tally.sheets.grid import Codes, Grid, Texts
@@ -73,8 +74,7 @@ def _renamed(grid: Grid, lines: Codes, first: int, head: int) -> Iterator[tuple[
     spanned = takewhile(lambda pair: not pair[0].strip() or _box(pair[0]), zip(upper, lower, strict=True))
     parted = _run(below for _, below in spanned)
     boxes = _numbered(parted or _run(takewhile(lambda text: "另" in text or "名" not in text, upper)))
-    own = lines[first][lines[first] != 0]  # further down the same word is a remark, or a label on a tally sheet
-    if not boxes and not parted and lines is grid.codes and own[0] == lines[first, head]:
+    if not boxes and not parted and lines is grid.codes and _is_a_heading(grid, head, first):
         yield from _without_signs(upper, first, head)
     filled = dict(zip(boxes, ~grid.blank()[lines[first : first + len(boxes), head + 1 :]], strict=True))
     signs = [(cells, filled[number, False]) for (number, sign), cells in filled.items() if sign]
@@ -83,6 +83,11 @@ def _renamed(grid: Grid, lines: Codes, first: int, head: int) -> Iterator[tuple[
             yield (at, head), f"{WRITE_IN}{number}{SIGN * sign}"
             if parted:
                 yield (at, head + 1), ""
+
+
+def _is_a_heading(grid: Grid, row: int, column: int) -> bool:
+    """Whether a cell stands beside 票号 or tops its column: further down the same word is a remark, or a label."""
+    return NUMBER_HEADING in grid.row_texts(row) or not grid.codes[column, :row].any()
 
 
 def _without_signs(headings: Sequence[str], first: int, head: int) -> Iterator[tuple[tuple[int, int], str]]:

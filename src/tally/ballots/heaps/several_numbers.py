@@ -28,7 +28,8 @@ _COMMAS = regex(r"(?!\d\d?,\d{3}$)\d{1,9}(\s*[,，]\s*\d{1,9})+")
 _AND_SO_MANY = regex(r"(?P<first>\d{1,9})号?(\(共?|,?[等起]?共|[等起])(?P<count>\d{1,7})(?P<of>[张份票人])?\)?")
 _HEAP_AND_FIGURE = regex(r"(?P<first>.{0,8}?[摞叠沓堆类种].{0,3}?)[(,:×xX*](?P<count>\d{1,7})(?P<of>[份票])?\)?")
 _LABEL_AND_FIGURE = regex(r"(?P<first>[^(×*]{1,8})(?:(?P<times>\(?[×*])|\()(?P<count>\d{1,4})\)?")
-_TIMES = regex(r"^(\d+号?\(?|.{1,8}\()[xX](?=\d)")  # not within a code such as KD7X24
+_TIMES = regex(r"^(第?\d+号?\(?|.{1,8}\()[xX](?=\d)")  # not within a code such as KD7X24
+_FEW_HEAPS = 8  # rows; among more, rising figures or a single one are numbers of another kind
 _A_FEW = 5  # a team's number, or a second try, is no greater
 A_HEAP = regex(r"(?P<first>.{0,8}?[^第\d-])[(,:]?共?(?<![第\d])(?P<count>\d{1,7})(?P<of>张)\)?")  # 第1摞26张
 
@@ -188,7 +189,7 @@ def _times_so_many(numbers: Sequence[str]) -> dict[int, int]:
         return {}
     counts = [int(said["count"]) for said in found.values()]
     numbering = len(counts) > 1 and counts == sorted(counts) and counts[-1] - counts[0] <= 2 * len(counts)
-    uneven = not numbering and max(counts) > _A_FEW
+    uneven = max(counts) > _A_FEW and (counts != sorted(counts) or (len(numbers) <= _FEW_HEAPS and not numbering))
     heaps = (at for at, said in found.items() if uneven or (said["times"] and len(found) > 1))  # else T885 asks
     return {at: size for at in heaps if (size := int(found[at]["count"])) > 1}
 

@@ -33,7 +33,7 @@ from tally.sheets.grid import Grid
 
 _WORDS = 5_000
 _OTHER_LABEL = regex("(另提|其[他它]|票外)人选|自选人|非候选人|候选人以外")  # only beside votes do these mean the same
-_NO_VOTES = regex(r"[人张]数|[发领收][出回取]|[应实]到|代表团|[发监计唱]票[人员]|^20\d\d$")
+_NO_VOTES = regex(r"^(代表)?[人张]数|[发领收][出回取]|[应实]到|^代表团|[发监计唱]票[人员]|^20\d\d$")
 _A_FEW = 3  # names
 
 

@@ -37,6 +37,32 @@ def test_corrected_after_the_next_vote_was_prepared(before: str, line: str, said
     assert (run.status, said in run.err, bool({"T279", "T857"} & {*codes(run)})) == (3, True, bool(said))
 
 
+@pytest.mark.parametrize(
+    ("file", "content", "said"),
+    [
+        ("申请.txt", "丙三同志因故退出", True),
+        ("申请.txt", "丁四同志因故退出", False),
+        ("预备党员名单.xlsx", [("姓名",), ("丙三",)], True),
+        ("candidates.xlsx", [("姓名", "是否参选"), *zip(NAMES, "是是否是", strict=True)], True),
+        ("candidates.xlsx", [("姓名", "是否参选"), *zip(NAMES, "是是是否", strict=True)], False),
+    ],
+)
+def test_left_in_the_first_vote_s_folder(
+    file: str, content: str | list[tuple[str, ...]], said: bool, tmp_path: Path
+) -> None:
+    a_whole_folder(tmp_path, ["○○○×"] * 4 + ["○○×○"] * 3 + ["○○××"] * 3)
+    if isinstance(content, list):
+        a_workbook(tmp_path / file, {"党委委员": content})
+    tally("count", "ballots.xlsx", cwd=tmp_path)
+    tally("next", cwd=tmp_path)
+    if isinstance(content, str):
+        (tmp_path / file).write_text(content, encoding="utf-8")
+    rows = ballot_rows(["○×"] * 7 + ["×○"] * 3, ["票号", *NAMES[2:]])
+    further = a_workbook(tmp_path / "next/further/ballots.xlsx", {"党委委员": rows}).parent
+    run = tally("count", "ballots.xlsx", cwd=further)
+    assert (run.status, run.err.count(f"../../{file}")) == (0, said)
+
+
 def test_one_of_the_tied_withdraws(tmp_path: Path) -> None:
     names = (*NAMES, "戊五")
     ballots = ["○○○××", "○○×○×", "○○××○", "○×○○×", "×○○×○", "○××○○", "×○○○×", "○×○×○", "×○×○○"]

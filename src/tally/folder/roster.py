@@ -158,7 +158,10 @@ def _unknown_words(table: Table, row: Row, book: RuleBook) -> list[Problem]:
                 "T271",
                 table.place(row.number, row.columns["measure"]),
                 say("不认识的处分或措施“{measure}”", measure=row["measure"]),
-                say("影响选举权的填：{known}；没有的留空", known=tuple(sorted(book.suspending))),
+                say(
+                    "影响选举权的填：{known}；没有的留空；已经不是党员的，删去这一行",
+                    known=tuple(sorted(book.suspending)),
+                ),
                 "E2",
             )
         )

@@ -33,7 +33,7 @@ _Bars = Iterator[tuple[str, str, str]]  # where, whom by key, with which words
 def barred_elsewhere(election: Election, record: Mapping[str, Any], said: Sequence[Problem]) -> Iterator[Problem]:
     """Warn once of each such person (T885), unless the same was `said` or people have declared him eligible."""
     elected = {name_key(name) for contest in record["contests"] for name in contest["outcome"]["elected"]}
-    return _barred(election, elected, said, elected=True)
+    return barred(election, elected, said, elected=True)
 
 
 def barred_at_a_place(election: Election, counted: Counted, said: Sequence[Problem]) -> Iterator[Problem]:
@@ -45,10 +45,11 @@ def barred_at_a_place(election: Election, counted: Counted, said: Sequence[Probl
         often = (name for name, votes in total.write_ins.items() if _MANY * votes > total.ballots)
         out = {*map(name_key, (*(contest.withdrawn or ()), *contest.ineligible))}
         people |= {*map(name_key, (*often, *(who.name for who in contest.candidates)))} - out
-    return _barred(election, people, said, elected=False)
+    return barred(election, people, said, elected=False)
 
 
-def _barred(election: Election, people: set[str], said: Sequence[Problem], *, elected: bool) -> Iterator[Problem]:
+def barred(election: Election, people: set[str], said: Sequence[Problem], *, elected: bool) -> Iterator[Problem]:
+    """Warn of what an election's folder has against some `people`, by key; they may be `elected` in a later vote."""
     people -= {name_key(name) for contest in election.contests for name in contest.eligible}
     printed = {name_key(who.name) for contest in election.contests for who in contest.candidates}
     told = [str(one.found) for one in said if one.code in ("T279", "T885")]

@@ -7,14 +7,19 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import suppress
+from dataclasses import replace
 from itertools import islice
 
 from tally.counting.canvass import Canvass
 from tally.domain.election import Contest, Election
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, warning
+from tally.domain.text_width import quoted
 from tally.folder.election import FILE, read_election
 from tally.names.namesakes import may_be_among
+from tally.names.normalise import name_key
+from tally.records.beside.barred_elsewhere import barred
+from tally.records.beside.other_candidates import is_against, notes_in
 from tally.records.vote_chain import OUT, seen_from
 from tally.rules.candidate_surplus import votes_count
 from tally.rules.struck_out import FOUND_UNFIT
@@ -25,11 +30,12 @@ _MOST_VOTES = 8
 
 def on_other_terms(canvass: Canvass, asked: set[object]) -> Iterator[Problem]:
     """Warn of somebody elected or tied who could not be there (T279), unless the name is among those `asked` about,
-    and of a method that counts otherwise than in the vote before (T857)."""
+    or whom a note left there puts in doubt (T885); and of a method that counts otherwise than before (T857)."""
     election, named = canvass.election, {*asked}
     for nth, earlier in enumerate(islice(_before(election), _MOST_VOTES)):
         where, same = seen_from(earlier.folder / FILE, election.folder), {one.id: one for one in earlier.contests}
         results = [one for one in canvass.results if one.contest.id in same]
+        unasked = set[str]()
         for contest, who in (
             (one.contest, who) for one in results for who in (*one.outcome.elected, *one.outcome.tied)
         ):
@@ -45,6 +51,13 @@ def on_other_terms(canvass: Canvass, asked: set[object]) -> Iterator[Problem]:
                     "可以的，写 eligible"
                 )
                 yield warning("T279", where, found, remedy)
+            elif not settled:
+                unasked.add(name)
+        for name, doubt in _noted_there(earlier, unasked):
+            if name not in named:
+                named.add(name)
+                file, *inside = doubt.place.partition(" › ")
+                yield replace(doubt, place="".join((seen_from(earlier.folder / file, election.folder), *inside)))
         then, now = earlier.method.as_json(), election.method.as_json()
         other = tuple(f"{key} = {then[key]}".lower() for key in _DECIDING if then[key] not in (None, now[key]))
         if other and results and not nth:
@@ -61,6 +74,22 @@ def _before(election: Election) -> Iterator[Election]:
             if (out := (election.folder / record).resolve().parent).name != OUT:
                 return
             yield (election := read_election(out.parent / FILE))
+
+
+def _noted_there(earlier: Election, people: set[str]) -> Iterator[tuple[str, Problem]]:
+    """Yield what the lists and slips in an earlier vote's folder have against some people, each with the key. Of a
+    list `tally next` copies the known columns only, and a slip is put where the day's other files are."""
+    lists = (one for one in earlier.remarks if one.code == "T279")
+    for one in (*lists, *barred(earlier, {*people}, (), elected=False)) if people else ():
+        if (name := name_key(str(one.found.values.get("name", "")))) in people:
+            yield name, one
+    for where, lines in notes_in(earlier) if people else ():
+        for name, line in ((name, line) for name in sorted(people) for line in lines if is_against(line, [name])):
+            found = say("这里写着{name}“{note}”，没有读入", name=name, note=quoted(line))
+            yield (
+                name,
+                warning("T885", where, found, say("退出的，在这一次的 [[contest]] 下写 withdrawn；没有退出的，不用改")),
+            )
 
 
 def _against(election: Election, contest: Contest, name: str) -> Message | str:

@@ -9,6 +9,8 @@ import pytest
 
 from building import NAMES, a_folder, a_workbook
 from running import tally
+from tally.ballots.answers.senders import accounts
+from tally.sheets.workbook import open_workbook
 
 pytestmark = pytest.mark.long
 
@@ -55,6 +57,12 @@ def test_what_two_people_may_share(heading: str, cells: list[str], tmp_path: Pat
 def test_everybody_answered_twice_or_a_few_typed_for_all(tmp_path: Path) -> None:
     assert "48行的提交者" in asked(tmp_path / "a", "提交者", CODES * 2)[0]
     assert not asked(tmp_path / "b", "提交者", CODES[:4] * 12)
+
+
+def test_one_answer_in_a_row_for_each_committee(tmp_path: Path) -> None:
+    rows = [(moment(at), code, office) for at, code in enumerate(CODES) for office in ("党委委员", "纪委委员")]
+    path = a_workbook(tmp_path / "票.xlsx", {"表": [("提交时间", "提交者", "选票"), *rows]})
+    assert not [*accounts(open_workbook(path, path.name).grid("表"))]
 
 
 @pytest.mark.parametrize("nothing", [None, "-"])

@@ -39,8 +39,10 @@ def test_somebody_below_the_end(at: int, asked: bool, tmp_path: Path) -> None:
     assert ("T278" in tally("verify-margin", cwd=tmp_path).err) == asked
 
 
-@pytest.mark.parametrize(("rest", "asked"), [("○○× ", True), ("○○○×", False), ("○×  ", False)])
-def test_a_column_given_to_somebody_written_in(rest: str, asked: bool, tmp_path: Path) -> None:
-    ballots = [["○○×○", rest, rest, rest, rest][at * at % 11 % 5] for at in range(33)]
+@pytest.mark.parametrize(
+    ("first", "rest", "asked"), [("○○×○", "○○× ", True), ("○○○×", "○○× ", False), ("○○×○", "○×  ", False)]
+)
+def test_a_column_given_to_somebody_written_in(first: str, rest: str, asked: bool, tmp_path: Path) -> None:
+    ballots = [["○○×○", rest, rest, rest, rest][at * at % 11 % 5] for at in range(32)] + [first]
     a_workbook(a_folder(tmp_path, present=33) / "票.xlsx", {"党委委员": ballot_rows(ballots, ("票号", *NAMES))})
     assert ("像是另选的人" in tally("count", "票.xlsx", cwd=tmp_path).err) == asked

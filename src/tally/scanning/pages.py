@@ -131,7 +131,10 @@ def _count(file: Path, digest: str) -> int:
         raise UnreadableError("T821", say("这是手机的 HEIC 照片，程序打不开"), remedy)
     with _picture(file) as picture:
         # what a telephone keeps behind its photograph is a preview of the same sheet
-        return 1 if picture.format == "MPO" else int(getattr(picture, "n_frames", 1))
+        pages = 1 if picture.format == "MPO" else int(getattr(picture, "n_frames", 1))
+        if picture.format == "TIFF":
+            picture.seek(pages - 1)  # since 13.1 Pillow counts the stump of a cut file as its last page
+        return pages
 
 
 @lru_cache(maxsize=1)

@@ -11,10 +11,9 @@ from tally.domain.legend import fold
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
-from tally.sheets.annotations import is_total
+from tally.sheets.annotations import NO_MORE, is_total
 from tally.sheets.grid import Flags, Grid
 
-NO_MORE = regex(r"[^\w○×√]*(以下|下面)均?为?(空白|无内容|无正文)[^\w○×√]*")
 _OF_A_HEAP = regex(rf"(弃权|反对|不赞成|不同意)票?:?|复核|复点|{NO_MORE.pattern}")
 _NEAR = 8  # rows
 _OF_APPROVALS = regex("(赞成|同意|得票).*")

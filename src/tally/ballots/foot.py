@@ -13,7 +13,7 @@ import numpy as np
 import numpy.typing as npt
 
 from tally.ballots.ballot_numbers import number_key, shape
-from tally.ballots.bare_labels import NO_MORE, bare_labels, below_the_totals
+from tally.ballots.bare_labels import bare_labels, below_the_totals
 from tally.ballots.headings import folded
 from tally.ballots.remarks import says_blank, speaks_of_ballots
 from tally.ballots.suspicion import each
@@ -24,7 +24,7 @@ from tally.domain.regex import regex
 from tally.domain.text_width import quoted
 from tally.names.normalise import normalise
 from tally.names.titles import is_likely_name
-from tally.sheets.annotations import is_day, is_remark, is_result, is_total
+from tally.sheets.annotations import NO_MORE, is_day, is_remark, is_result, is_total
 from tally.sheets.grid import Grid
 
 Rows = npt.NDArray[np.int64]

@@ -11,10 +11,10 @@ from tally.domain.regex import regex
 from tally.domain.text_width import quoted
 from tally.folder.columns import Row
 from tally.folder.people import FULL_ROWS
+from tally.sheets.annotations import NO_MORE
 from tally.sheets.table import Table
 
 _A_PAGE = 16  # people
-_THE_END = regex(r"以\s*下\s*(空\s*白|无正文|无内容)")
 _IDENTITY = regex(r"[1-9]\d{5}(19|20)\d{9}[\dXx]")
 _NO_PERSON_S = {
     "gender": regex(r"\d{5}|男\W女|[Xx×＊*]{2}"),
@@ -42,7 +42,8 @@ def headed_again(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
 def after_the_end(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
     """Warn of the first person below a row 以下空白 (T278): whoever closed the list there did not mean them."""
     for before, row in pairwise(rows):
-        if any(_THE_END.search("".join(table.rows[at])) for at in range(before.number + 1, row.number)):
+        between = ("".join(table.rows[at]) for at in range(before.number + 1, row.number))
+        if any(NO_MORE.search("".join(text.split())) for text in between):
             found = say("“{name}”写在“以下空白”的下面，仍算候选人", name=quoted(row["name"]))
             remedy = say("不是候选人的，删去这一行；是的，删去“以下空白”")
             yield warning("T278", table.place(row.number, row.columns["name"]), found, remedy)

@@ -8,9 +8,10 @@ from dataclasses import replace
 from tally.ballots.notes.unused_text import Unused, beside_candidates, remarks_on_candidates
 from tally.domain.election import Election
 from tally.domain.regex import regex
+from tally.sheets.annotations import NO_MORE
 
 _ON_EVERY_LIST = regex(
-    r"\W*(以下空白|以下无\w\w|按?姓氏笔[画划]\w{0,3}|(填[报表写]|制表|审核|联系|报送|负责)?(人|单位|日期|时间|电话)"
+    r"\W*(按?姓氏笔[画划]\w{0,3}|(填[报表写]|制表|审核|联系|报送|负责)?(人|单位|日期|时间|电话)"
     r"(\W?盖章\W?)?[:：][^\s，。；]{0,24}|[-\d年月日]{8,11})\W*"
 )
 
@@ -25,4 +26,5 @@ def beside_lists(election: Election, sheets: Container[str]) -> Iterator[Unused]
 
 
 def _is_on_every_list(line: str) -> bool:
-    return all(map(_ON_EVERY_LIST.fullmatch, line.replace("： ", "：").split()))
+    words = line.replace("： ", "：").split()
+    return bool(NO_MORE.fullmatch("".join(words))) or all(map(_ON_EVERY_LIST.fullmatch, words))

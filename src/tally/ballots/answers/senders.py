@@ -32,9 +32,9 @@ _TYPISTS = 4  # more who each answered once are electors, however often another 
 COUNTING = frozenset({*NUMBERED, "序号", "编号", "票号"})
 TOOK = regex("用时|所用时间|时长|开始时间|starttime")
 _TIMED = regex("用时|时间|时长|time")
-_AN_ID = regex(
+_AN_ID = regex(  # headings
     r"[帐账]号|(用户|设备)标识|设备[号码]|(qq|钉钉|企业微信)号?$|(union|open|user|u|用户|钉钉|设备)id$"
-)  # headings
+)
 _A_CODE = regex(r"(?a)(?=.*\d)(?!\d{1,4}[-/.]\d+\b)[\w@.+=-]{4,64}")  # no day, fraction or network address
 _FREE = regex("来源详情|自定义|附加参数")  # headings: the link that was sent to somebody may fill these
 _NO_CODES = regex("委|选|赞成|同意|反对|弃权|年|月|日|时|time|分|ip|[编序]号|渠道")  # headings
@@ -64,12 +64,12 @@ def accounts(grid: Grid) -> Iterator[tuple[int, dict[int, str]]]:
     exported = noted_columns(headings)
     for column, heading in enumerate(headings):
         sends = ACCOUNT.fullmatch(heading) and (exported or _SENDS.search(heading))
-        who = (
-            _senders(grid, column) if sends or (exported and (WHO.fullmatch(heading) or _AN_ID.search(heading))) else {}
-        )
+        may_send = exported and (WHO.fullmatch(heading) or _AN_ID.search(heading))
+        who = _senders(grid, column) if sends or may_send else {}
         times = Counter(who.values())
         electors = 2 * len(times) > len(who) or [*times.values()].count(1) > _TYPISTS
-        if electors or ("设备" not in heading and _all_came_again(grid, who, sorted({column, *exported}))):
+        shared = "设备" in heading  # a tablet goes from hand to hand
+        if electors or (not shared and _all_came_again(grid, who, sorted({column, *exported}))):
             yield column, who
 
 

@@ -46,3 +46,10 @@ def test_a_column_given_to_somebody_written_in(first: str, rest: str, asked: boo
     ballots = [["○○×○", rest, rest, rest, rest][at * at % 11 % 5] for at in range(32)] + [first]
     a_workbook(a_folder(tmp_path, present=33) / "票.xlsx", {"党委委员": ballot_rows(ballots, ("票号", *NAMES))})
     assert ("像是另选的人" in tally("count", "票.xlsx", cwd=tmp_path).err) == asked
+
+
+@pytest.mark.parametrize(("empty", "asked"), [(12, False), (13, True)])
+def test_half_the_ballots_are_not_most(empty: int, asked: bool, tmp_path: Path) -> None:
+    ballots = ["○○× " if at * 7 % 24 < empty else "○×○○" for at in range(24)]
+    a_workbook(a_folder(tmp_path, present=24) / "票.xlsx", {"党委委员": ballot_rows(ballots, ("票号", *NAMES))})
+    assert ("像是另选的人" in tally("count", "票.xlsx", cwd=tmp_path).err) == asked

@@ -63,6 +63,25 @@ def test_left_in_the_first_vote_s_folder(
     assert (run.status, run.err.count(f"../../{file}")) == (0, said)
 
 
+def test_the_report_after_a_revote_says_that_the_other_body_s_seats_were_reduced(tmp_path: Path) -> None:
+    names = ("乙雨水", "丁春分", "甲立春", "丙惊蛰")
+    second = (
+        '\n[[contest]]\nid = "discipline"\noffice = "纪委委员"\nseats = 3\ncandidates = "candidates.xlsx#党委委员"\n'
+        'writein_boxes = 0\nissued = 12\nreduce_seats = { to = 2, by = "presidium" }\n'
+    )
+    folder = a_folder(tmp_path, names=names, present=12, contest="issued = 12", extra=second)
+    tied = ballot_rows(["○○○×"] * 5 + ["○○×○"] * 5 + ["○×○○"] * 2, ("票号", *names))
+    two_pass = ballot_rows(["○○××"] * 12, ("票号", *names))
+    a_workbook(folder / "ballots.xlsx", {"党委委员": tied, "纪委委员": two_pass})
+    assert [tally(*words, cwd=folder).status for words in (("count", "ballots.xlsx"), ("next",))] == [3, 0]
+    revote = folder / "next" / "revote"
+    a_workbook(revote / "ballots.xlsx", {"党委委员": ballot_rows(["○×"] * 12, ("票号", *names[2:]))})
+    tally("count", "ballots.xlsx", cwd=revote)
+    tally("report", "--only", "D15", "--format", "txt", cwd=revote)
+    report = next(revote.glob("out/D15*报告.txt")).read_text("utf-8-sig")
+    assert ("纪委委员：应选3名，当选2名；经决定减少名额" in report, report.count("减少名额")) == (True, 1)
+
+
 def test_one_of_the_tied_withdraws(tmp_path: Path) -> None:
     names = (*NAMES, "戊五")
     ballots = ["○○○××", "○○×○×", "○○××○", "○×○○×", "×○○×○", "○××○○", "×○○○×", "○×○×○", "×○×○○"]

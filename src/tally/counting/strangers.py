@@ -24,6 +24,7 @@ from tally.names.similar import Near, nearest
 from tally.names.strokes import StrokeTable
 from tally.names.titles import is_nameless
 from tally.names.unlike_names import is_like_a_name
+from tally.rules.struck_out import elected_before
 
 Stranger = tuple[ContestResult, str, Sequence[Near]]
 _TELLING = 10  # abstentions
@@ -39,8 +40,8 @@ _OFF_THE_LIST = say(
 def strangers(canvass: Canvass) -> tuple[Problem, ...]:
     """Return a warning for each name written in that is on no list (T269), with up to three names near it.
 
-    Lists are the roster, or without one the candidates and the other names written in; then a name that is near none
-    is not spoken of.
+    Lists are the roster, or without one the candidates, the elected of earlier votes and the other names written in;
+    then a name that is near none is not spoken of.
     """
     election = canvass.election
     written = [(result, name) for result in canvass.results for name in _unknown(result, election)]
@@ -164,7 +165,8 @@ def _known(result: ContestResult, election: Election) -> list[str]:
         return sorted({person.name for people in election.roster.values() for person in people})
     votes, spellings = (result.count.write_ins, result.count.spellings) if result.count else ({}, {})
     others = map(spellings.__getitem__, nlargest(_TRIED, spellings, lambda key: (votes.get(key, 0), key)))
-    return [*(candidate.name for candidate in result.contest.candidates), *sorted(others)]
+    listed = (*result.contest.candidates, *elected_before(election, result.contest).values())
+    return [*(person.name for person in listed), *sorted(others)]
 
 
 def _stranger(result: ContestResult, name: str, near: Sequence[Near], election: Election) -> Problem:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from itertools import pairwise
+from itertools import combinations, pairwise
 
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
@@ -11,10 +11,14 @@ from tally.domain.regex import regex
 from tally.domain.text_width import quoted
 from tally.folder.columns import Row
 from tally.folder.people import FULL_ROWS
+from tally.names.normalise import name_key
+from tally.names.similar import is_respelt
 from tally.sheets.annotations import NO_MORE
 from tally.sheets.table import Table
 
 _A_PAGE = 16  # people
+_OF_A_COMMITTEE = 40  # people; among the hundreds of a list of delegates some are called alike
+_PARTICULARS = ("gender", "born", "position", "distinction")
 _IDENTITY = regex(r"[1-9]\d{5}(19|20)\d{9}[\dXx]")
 _NO_PERSON_S = {
     "gender": regex(r"\d{5}|男\W女|[Xx×＊*]{2}"),
@@ -60,6 +64,25 @@ def listed_twice(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
                 remedy = say("是同一个人的，删去一行；是两个人的，改正号码")
                 yield warning("T281", table.place(row.number, row.columns["name"]), found, remedy)
                 break
+
+
+def spelt_twice(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
+    """Warn of two rows that nothing in the list tells apart but a character of the name (T281): one that sounds the
+    same, or any where birth and position are given and are the same. Lists of two hands were put together."""
+    people = [(row, name_key(row["name"])) for row in rows if len(rows) <= _OF_A_COMMITTEE]
+    for (first, key), (row, other) in combinations(people, 2):
+        given = [(first[column], row[column]) for column in _PARTICULARS if first[column] and row[column]]
+        if key == other or any(one != two for one, two in given):
+            continue
+        described = all(one["born"] and one["position"] for one in (first, row))
+        if is_respelt(key, other) or (described and len({*key} & {*other}) >= max(len(key), len(other)) - 1):
+            found = say(
+                "{name}与{other}只有写法不同，名单上没有别的区别，算作了两名候选人",
+                name=row["name"],
+                other=first["name"],
+            )
+            remedy = say("是同一个人的，删去一行；是两个人的，各写上出生年月或单位及职务")
+            yield warning("T281", table.place(row.number, row.columns["name"]), found, remedy)
 
 
 def odd_rows(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:

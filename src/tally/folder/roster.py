@@ -13,10 +13,10 @@ from pathlib import Path
 from tally.domain.election import Attendance, InputFile, Standing
 from tally.domain.frozen import frozen
 from tally.domain.message import say
-from tally.domain.people import Candidate, Person, TeamMember
+from tally.domain.people import YEAR, Candidate, Person, TeamMember
 from tally.domain.problem import Problem, Problems, Severity, error, errors_among, place, warning
 from tally.folder.candidate_notes import denies, puts_in_doubt, speaks_against, unread_notes
-from tally.folder.columns import Cells, Column, Row
+from tally.folder.columns import Cells, Column, Row, month_of
 from tally.folder.footnotes import footnotes
 from tally.folder.mentions import left_out, mentions
 from tally.folder.people import read_people
@@ -49,6 +49,7 @@ COLUMNS: Sequence[Column] = (
 )
 PARTY_STATUSES = ("正式党员", "预备党员")
 MEASURES = frozenset({"留党察看", "留置", "逮捕", "警告", "严重警告", "撤销党内职务"})
+_NAMED = 5  # people in one message
 _NO_MEASURE = frozenset({"无", "没有", "否", "无处分", "/", "-", "—", "——", "none"})
 
 
@@ -112,6 +113,7 @@ def read_roster(
         standings[person.key] = (*standings.get(person.key, ()), standing)
         labels.setdefault(person.key, []).append(row["distinction"] or name.note)
         lines.append(replace(person, lacking_in=lacking[row.number]) if row.number in lacking else person)
+    problems += _on_probation_by_date(table, sheet.rows, day or reference)
     people, unread = with_namesakes(standings, labels), tuple(other.sheet for other in others)
     return Roster(people, tuple(lines), electors(book, lines, kinds), tuple(problems), unread)
 
@@ -137,6 +139,19 @@ def _impossible(table: Table, row: Row, person: Person, reference: date) -> list
     where = table.place(row.number, row.columns["party_age"])
     found = say("{name}的党龄比年龄长（{day}）", name=person.name, day=reference)
     return [error("T273", where, found, say("核对出生年月和党龄（入党时间）"), "E1")]
+
+
+def _on_probation_by_date(table: Table, rows: Sequence[Row], day: date) -> list[Problem]:
+    """Warn (T273) of full members who joined less than a year before the vote: probation lasts that long. Years of
+    党龄 say nothing, for they run from its end."""
+    joined = ((row, month_of(row["party_age"])) for row in rows if row["status"] == PARTY_STATUSES[0])
+    new = [row for row, month in joined if month and 0 <= month.until(day) < YEAR]
+    if not new or "入党" not in table.text(rows[0].number - 1, new[0].columns["party_age"]):
+        return []
+    names = tuple(row["name"] for row in new[:_NAMED])
+    found = say("有{count}人入党不满一年，身份却是正式党员，照正式党员算了：{names}", count=len(new), names=names)
+    remedy = say("还在预备期的，身份改为预备党员，再核对应到人数；填的是转正时间的，不用改")
+    return [warning("T273", table.place(new[0].number, new[0].columns["party_age"]), found, remedy, "E1")]
 
 
 def _unknown_words(table: Table, row: Row, book: RuleBook) -> list[Problem]:

@@ -45,6 +45,19 @@ def nearest(written: str, known: Iterable[str], table: StrokeTable) -> tuple[Nea
     return tuple(Near(name, _reason(key, other, table)) for _, name, other in sorted(found)[:SHOWN_AT_MOST])
 
 
+def is_respelt(key: str, other: str) -> bool:
+    """Whether two names may be one as an input method gives it: in the other script, or with one character for another
+    of its sound. Kin of one village differ in a character too, but are not called alike.
+
+    >>> [is_respelt("王小满", other) for other in ("王晓满", "王小滿", "王大满", "王小满", "汪晓满")]
+    [True, True, False, False, False]
+    """
+    differing = _differing(_simplified(key), _simplified(other))
+    if key == other or len(key) != len(other) or len(key) < 2:
+        return False
+    return not differing or (len(differing) == 1 and same_sound(*differing[0]))
+
+
 def _weight(key: str, other: str, table: StrokeTable) -> int | None:
     """Return how far two names are apart, None where nobody would take one for the other."""
     if _simplified(key) == _simplified(other):

@@ -25,12 +25,21 @@ def officer_problems(book: RuleBook, officers: Officers, contests: Sequence[Cont
     )
     standing = {candidate.key: contest for contest in contests for candidate in contest.candidates}
     for key, level, people, role in roles:
-        for person in dict.fromkeys(name for text in people for name in (text, *_BETWEEN.split(text))):
+        for person in each_of(people):
             contest = standing.get(normalise(person).key)
             if contest is not None:
                 plenary = key == "scrutineers" and contest.kind is Kind.ZW
                 rule = book.rule_of("plenary_scrutineers" if plenary else f"{key}_not_candidates")
                 yield _problem(f"officers.{key}", rule, level, person, role, contest.office), contest.id
+
+
+def each_of(people: Sequence[str]) -> tuple[str, ...]:
+    """Return the texts of a setting, and the people in those that name several.
+
+    >>> each_of(["王芳同志", "白 露"])
+    ('王芳同志', '王芳', '白 露')
+    """
+    return tuple(dict.fromkeys(name for text in people for name in (text, *_BETWEEN.split(text)) if name))
 
 
 def _problem(key: str, rule: str, level: str, person: str, role: Message, office: str) -> Problem:

@@ -11,6 +11,8 @@ from tally.domain.outcome import Status
 from tally.domain.people import Candidate
 from tally.domain.previous import EarlierVote, Previous
 from tally.domain.problem import Problem, error, place, warning
+from tally.names.normalise import name_key
+from tally.names.similar import is_respelt
 from tally.rules.book import RuleBook
 from tally.rules.candidate_surplus import has_withdrawn
 
@@ -173,9 +175,21 @@ def _further(book: RuleBook, earlier: EarlierVote, contest: Contest) -> Iterator
                 say("从名单中删去"),
                 "W8",
             )
+    yield from _elected_in_another_spelling(earlier, contest)
     rule = book.further.get(contest.kind)
     if rule is not None and rule.by_votes:
         yield from _out_of_order(rule.rule, earlier, contest)
+
+
+def _elected_in_another_spelling(earlier: EarlierVote, contest: Contest) -> Iterator[Problem]:
+    """Warn of a new candidate who is called like somebody elected; who stood beside them before is another person."""
+    known = {*earlier.printed, *earlier.members}
+    for candidate in (one for one in contest.candidates if earlier.key_of(one) not in known):
+        for member in earlier.members.values():
+            if is_respelt(name_key(candidate.name), name_key(member.name)):
+                found = say("{name}与已经当选的{other}读音相同，仍算候选人", name=candidate.name, other=member.name)
+                where = place("election.toml", contest.id, "candidates")
+                yield warning("T459", where, found, say("是同一个人的，从名单中删去；是两个人的，不用改"), "W8")
 
 
 def _out_of_order(rule: str, earlier: EarlierVote, contest: Contest) -> Iterator[Problem]:

@@ -11,6 +11,7 @@ from tally.folder.roster import PARTY_STATUSES, ROSTER
 from tally.names.namesakes import may_be_among
 from tally.names.normalise import name_key
 from tally.rules.candidate_surplus import has_withdrawn, votes_count
+from tally.rules.officers import each_of
 from tally.rules.struck_out import elected_before, is_confirmed, same_body
 
 _PROBATION = range(12)  # months in the Party
@@ -18,7 +19,7 @@ _PROBATION = range(12)  # months in the Party
 
 def right_to_stand(canvass: Canvass) -> Iterator[Problem]:
     """Ask all of these questions (T279)."""
-    for ask in (_noted_on_the_roster, _left_out_elsewhere, _own_deputy, _tied_unconfirmed):
+    for ask in (_noted_on_the_roster, _left_out_elsewhere, _own_deputy, _tied_unconfirmed, _own_counter):
         yield from ask(canvass)
 
 
@@ -94,6 +95,20 @@ def _tied_unconfirmed(canvass: Canvass) -> Iterator[Problem]:
                 '再次投票以前核对：可以当选的写 eligible = ["{name}"]，不可以的写 ineligible，重新计票', name=name
             )
             yield warning("T279", contest.office, found, remedy)
+
+
+def _own_counter(canvass: Canvass) -> Iterator[Problem]:
+    """Ask of somebody written in and elected, or tied, who watched or counted these very ballots (T279). Candidates may
+    do neither (O1, O3); of the written in the rules are silent."""
+    officers = canvass.election.officers
+    watching = (officers.chief_scrutineer, *officers.scrutineers)
+    for role, people in ((say("监票人"), watching), (say("计票人"), officers.counters)):
+        for result in canvass.results:
+            for name in (*result.outcome.elected, *result.outcome.tied):
+                if isinstance(name, str) and may_be_among(name, each_of(people)):
+                    found = say("另选他人{name}的得票够当选，本人是这次选举的{role}", name=name, role=role)
+                    remedy = say("宣布以前，由别的监票人复点写着这个姓名的票，并报告主席团")
+                    yield warning("T279", result.contest.office, found, remedy)
 
 
 def _own_deputy(canvass: Canvass) -> Iterator[Problem]:

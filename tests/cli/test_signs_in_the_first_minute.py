@@ -70,3 +70,9 @@ def test_signs_that_cannot_be_meant(option: str, tmp_path: Path) -> None:
 def test_an_election_file_has_the_last_word(tmp_path: Path) -> None:
     tally("init", "镇", "--from", "票.xlsx", "--seats", "3", "--typed", "1=○,0=×", cwd=typed_as(tmp_path, "1", "0"))
     assert tally("count", "镇/票.xlsx", "--typed", "1=×,0=○", cwd=tmp_path).status == 2
+
+
+@pytest.mark.parametrize("folder", [("镇",), ()])
+def test_a_sign_behind_a_space_is_no_folder(folder: tuple[str, ...], tmp_path: Path) -> None:
+    run = tally("init", *folder, "--from", "票.xlsx", "--typed", "1=○", "0=×", cwd=typed_as(tmp_path, "1", "0"))
+    assert (run.status, "要写逗号" in run.err, (tmp_path / "0=×").exists()) == (2, True, False)

@@ -55,6 +55,8 @@ class Command(TyperCommand):
                 )
         with _of(ctx):
             left = super().parse_args(ctx, codes_joined(args) if self.name in _WITH_CODES else args)
+        if ctx.params.get("typed") and any("=" in word for word in (*left, ctx.params.get("folder") or "")):
+            raise MisuseError(say("--typed 的几项之间要写逗号，不留空格"), "", ctx)
         if left and not ctx.resilient_parsing:
             raise MisuseError(say("多余的参数：{words}", words=tuple(map(visible, left))), "", ctx)
         return left

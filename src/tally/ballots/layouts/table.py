@@ -12,6 +12,7 @@ from itertools import islice
 import numpy as np
 
 from tally.ballots.about_candidates import PERSONAL
+from tally.ballots.ballot_columns import SURE_TIMES
 from tally.ballots.ballot_numbers import number_key
 from tally.ballots.foot import Rows, above_foot, ballots_above, is_labelled, is_note
 from tally.ballots.headings import COUNTING, folded, is_write_in, not_used, unheaded
@@ -37,11 +38,13 @@ from tally.domain.election import Contest, Method
 from tally.domain.legend import fold, read_mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error, info, warning
+from tally.domain.regex import regex
 from tally.names.brackets import describes, sets_apart
 from tally.names.normalise import find_person
 from tally.names.titles import is_likely_name
 from tally.sheets.grid import Grid, Texts
 
+_NUMBER = regex(r"(第|选?票)?0?\d{1,3}[张号]?票?")  # of a ballot, over its column
 _TIERS = 4  # rows over the candidates
 CORNER = frozenset({"number", "person"})
 DOWN = 1000  # of candidates below one another more are never read
@@ -131,9 +134,7 @@ def transposed(grid: Grid, contests: Sequence[Contest], setting: Setting) -> lis
     end = _end(grid, people, first)
     beside = [] if heading == first else _about_people(grid, heading, people, range(first, end), setting)
     columns = [column for column in range(people, grid.columns) if column not in beside]
-    numbered = (
-        heading < first and sum(bool(re.fullmatch(r"0?\d{1,3}", grid.text(heading, at))) for at in columns[1:]) > 2
-    )
+    numbered = heading < first and sum(bool(_NUMBER.fullmatch(grid.text(heading, at))) for at in columns[1:]) > 2
     coded = numbered and _holds_marks(cut(grid, first, end, columns[1:]), setting, _TYPED_INSTEAD)
     if not coded and not _holds_marks(cut(grid, 0, grid.rows, columns[1:]), setting):
         return []
@@ -144,14 +145,15 @@ def transposed(grid: Grid, contests: Sequence[Contest], setting: Setting) -> lis
             "每段连姓名一起放一张工作表；各段姓名的先后完全相同的，也可以把下面的剪切到第一段的右边（不带姓名一列）"
         )
         return [Part(contest, "transposed", problems=(error("T330", grid.place(second), said, remedy),))]
-    listed = cut(grid, heading, end, columns)
+    sized = heading == first > 0 and folded(column[first - 1]) in SURE_TIMES  # heaps of equal ballots need no numbers
+    listed = cut(grid, heading - sized, end, columns)
     part = Part(contest, "transposed", turned(_cornered(listed) if heading < first else listed))
     part = part.saying(*(not_used(grid, heading, column) for column in beside))
     part = part.saying(*_said_of_people(grid, heading, people, range(first, end), (*range(people), *beside)))
     part = part.saying(*_votes_written_in(grid, people, range(first, end), columns[1:]))
     part = part.saying(*_left_of(grid, contest, people, range(first, end), setting))
     above = [*_on_the_paper_above(grid, heading, people)]
-    part = part.saying(*(above or _sizes_above(grid, heading, columns[1:], end - first)))
+    part = part.saying(*(above or _sizes_above(grid, heading - sized, columns[1:], end - first)))
     if end < grid.rows:
         part = part.saying(info("T318", grid.place(end), say("从第{row}行起是表下的说明，没有读入", row=end + 1)))
     return [part]

@@ -15,9 +15,9 @@ def read_by(way: str, chunk: int = 400) -> Iterator[None]:
     """Read sheets in one way; stretches are then of about `chunk` bytes."""
     with pytest.MonkeyPatch.context() as patch:
         if way == "columns":
-            patch.setattr("tally.sheets.xlsx.LARGE_GRID", -1)
+            patch.setattr("tally.sheets.formats.xlsx.LARGE_GRID", -1)
         if way == "stretches":
-            patch.setattr("tally.sheets.xlsx.LARGE_SHEET", -1)
-            patch.setattr("tally.sheets.stretches.OUTWEIGHED", 0)
-            patch.setattr("tally.sheets.sheet_scan.CHUNK", chunk)
+            patch.setattr("tally.sheets.formats.xlsx.LARGE_SHEET", -1)
+            patch.setattr("tally.sheets.formats.stretches.OUTWEIGHED", 0)
+            patch.setattr("tally.sheets.markup.sheet_scan.CHUNK", chunk)
         yield

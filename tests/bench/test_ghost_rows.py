@@ -11,7 +11,7 @@ import pytest
 import python_calamine
 from large import large_workbook
 
-from tally.sheets.fast_reader import values_of
+from tally.sheets.formats.fast_reader import values_of
 from tally.sheets.workbook import open_workbook
 
 OFFICE = "党委委员"

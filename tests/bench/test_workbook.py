@@ -16,7 +16,7 @@ from running import TALLY
 from tally.counting.canvass import canvass_counts
 from tally.counting.piles import read_piles
 from tally.domain.election import Election
-from tally.sheets.fast_reader import values_of
+from tally.sheets.formats.fast_reader import values_of
 
 BALLOTS = 100_000
 OFFICE = "党委委员"

@@ -13,7 +13,7 @@ from openpyxl import load_workbook
 
 from building import NAMES, TEN, a_folder, a_whole_folder, a_workbook, ballot_rows, edit_settings
 from running import tally
-from tally.sheets.stored_results import results
+from tally.sheets.markup.stored_results import results
 
 pytestmark = pytest.mark.long
 

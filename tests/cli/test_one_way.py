@@ -19,8 +19,8 @@ from tally.folder.election import read_election
 from tally.records.count_election import count_election
 from tally.records.second_thoughts import second_thoughts
 from tally.records.waiting import waiting
+from tally.sheets.formats.xlsx import Spreadsheet
 from tally.sheets.paths import SheetPath
-from tally.sheets.xlsx import Spreadsheet
 
 HEADER, *ROWS = ballot_rows(TEN)
 DIFFERENT = ballot_rows([a + b + c + d for a in "○×" for b in "○×_" for c in "○×" for d in "×_"])[1:]

@@ -13,7 +13,7 @@ from openpyxl.styles import Color, Font
 
 from building import NAMES, TEN, a_folder, a_whole_folder, a_workbook, ballot_rows
 from running import tally
-from tally.sheets.styles import Colours
+from tally.sheets.looks.styles import Colours
 
 pytestmark = pytest.mark.long
 Rows = Sequence[Sequence[object]]

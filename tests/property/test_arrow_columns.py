@@ -7,8 +7,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from tally.sheets import sheet_scan
 from tally.sheets.grid import Numbers, encoded
+from tally.sheets.markup import sheet_scan
 
 TEXTS = st.lists(st.one_of(st.none(), st.sampled_from(["", "○", "×", "12", "2026-11-20 00:00:00"])), max_size=20)
 

@@ -12,11 +12,11 @@ from hypothesis import strategies as st
 from property.raw_opendocument import ASIDE, BLANK, TEXT, cell, document, element
 from property.test_raw_sheets import SIGN, TABLE, texts, trimmed
 from tally.domain.problem import Problems
+from tally.sheets.formats.ods import read_opendocument
+from tally.sheets.formats.stored import StoredWorkbook
+from tally.sheets.formats.xls import read_binary_workbook
 from tally.sheets.grid import Grid
-from tally.sheets.ods import read_opendocument
-from tally.sheets.stored import StoredWorkbook
 from tally.sheets.table import Flaw
-from tally.sheets.xls import read_binary_workbook
 
 QUIET = settings(deadline=None, max_examples=80, suppress_health_check=[HealthCheck.too_slow])
 

@@ -11,9 +11,9 @@ from hypothesis import strategies as st
 from property.raw_sheets import BLANK, TEXT, RawSheet, address, package
 from sheet_ways import WAYS, read_by
 from tally.domain.problem import Problems
-from tally.sheets import xlsx as door
+from tally.sheets.formats import xlsx as door
 from tally.sheets.grid import Grid
-from tally.sheets.sheet_scan import LOOKED_AT, scan_sheet
+from tally.sheets.markup.sheet_scan import LOOKED_AT, scan_sheet
 from tally.sheets.table import address as cell_address
 
 SIGN = st.sampled_from(["", "", "○", "×", "赞成", "张三", "a&b<c", "1", "O0"])

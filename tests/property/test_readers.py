@@ -13,7 +13,7 @@ from hypothesis import strategies as st
 from openpyxl import Workbook
 
 from sheet_ways import read_by
-from tally.sheets import xlsx as door
+from tally.sheets.formats import xlsx as door
 from tally.sheets.grid import Grid
 from tally.sheets.table import Flaw
 from tally.sheets.workbook import open_workbook

@@ -17,7 +17,7 @@ import python_calamine
 import tally as library
 from building import SHARED, a_folder, a_workbook
 from running import count_by_hand
-from tally.sheets.fast_reader import values_of
+from tally.sheets.formats.fast_reader import values_of
 
 REAL = SHARED / "real-data"
 OFFICE = "党委委员"

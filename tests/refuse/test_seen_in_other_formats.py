@@ -13,9 +13,9 @@ from building import a_folder, ballot_rows
 from refuse.sheets_of_other_formats import NAMESPACES, an_xls, ods_content, ods_row, write_ods
 from refuse.xlsb import Styled, an_xlsb, record
 from running import Run, tally
-from tally.sheets import xls
-from tally.sheets.xls_looks import condition_of
-from tally.sheets.xlsb_looks import condition_of as condition_of_xlsb
+from tally.sheets.formats import xls
+from tally.sheets.formats.xls_looks import condition_of
+from tally.sheets.formats.xlsb_looks import condition_of as condition_of_xlsb
 
 FOUR = ("○○○×", "○○×○", "×○○_", "○_××")
 STYLES = """<office:automatic-styles>

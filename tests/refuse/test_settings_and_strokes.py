@@ -15,8 +15,8 @@ from tally.domain.problem import Problems
 from tally.folder.election import read_election
 from tally.names.order import why
 from tally.names.strokes import StrokeTable
-from tally.sheets.ods import read_opendocument
-from tally.sheets.stored import StoredWorkbook
+from tally.sheets.formats.ods import read_opendocument
+from tally.sheets.formats.stored import StoredWorkbook
 
 CONTEST = 'candidates = "candidates.xlsx#党委委员"'
 

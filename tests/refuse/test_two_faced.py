@@ -12,9 +12,9 @@ import pytest
 from building import a_whole_folder
 from property.raw_sheets import package
 from running import tally
-from tally.sheets.known_parts import strange_elements
-from tally.sheets.stored_results import formulas
-from tally.sheets.xlsx import Spreadsheet
+from tally.sheets.formats.xlsx import Spreadsheet
+from tally.sheets.markup.known_parts import strange_elements
+from tally.sheets.markup.stored_results import formulas
 from trust.frauds import in_parts
 
 X = 'xmlns:x="urn:x"'

@@ -15,7 +15,7 @@ from building import a_whole_folder
 from office import needs_office, saved_as
 from running import tally
 from tally.records.saved_again import shown_digest
-from tally.sheets.appearance import appearance, new_in
+from tally.sheets.shown.appearance import appearance, new_in
 from trust.frauds import (
     DRESSED,
     LIST,

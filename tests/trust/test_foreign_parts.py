@@ -8,7 +8,7 @@ from zipfile import ZipFile
 import pytest
 
 from tally.documents.read_alike import tells
-from tally.sheets.appearance import misleads, of_package
+from tally.sheets.shown.appearance import misleads, of_package
 
 SPACES = 'xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main" xmlns:x="urn:x"'
 

@@ -12,7 +12,7 @@ from building import NAMES, a_folder, a_workbook, ballot_rows
 from cli.test_figures_of_teams import TEAMS, figures, marked
 from office import needs_office
 from running import tally
-from tally.sheets.stored_results import false_results
+from tally.sheets.markup.stored_results import false_results
 from trust.test_proof import recalculated, summary
 
 pytestmark = pytest.mark.long

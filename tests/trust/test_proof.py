@@ -21,7 +21,7 @@ from tally.documents.proof import SUMMARY, proof_workbook
 from tally.records.record import make_record
 from tally.records.understood import piles_as_counted
 from tally.sheets.grid import grid_of_rows
-from tally.sheets.stored_results import false_results
+from tally.sheets.markup.stored_results import false_results
 from trust.random_elections import an_election_and_its_ballots, some_rulings
 from trust.test_what_papers_show import rewritten
 

@@ -22,8 +22,8 @@ from tally.documents.own_claims import false_claims
 from tally.records.left_by_programs import is_left_by_a_program
 from tally.records.published import recount
 from tally.records.saved_again import changed_since
-from tally.sheets.appearance import appearance, in_words, misleads, new_in
-from tally.sheets.word_seen import seen
+from tally.sheets.shown.appearance import appearance, in_words, misleads, new_in
+from tally.sheets.shown.word_seen import seen
 from trust.frauds import in_book, in_parts
 from trust.test_what_papers_show import rewritten
 

@@ -23,7 +23,7 @@ from running import tally
 from tally.documents.read_alike import Alike, read_alike
 from tally.records.saved_again import changed_since
 from tally.records.store import read_record
-from tally.sheets.ods_beside import told_in_opendocument
+from tally.sheets.shown.ods_beside import told_in_opendocument
 
 pytestmark = pytest.mark.long
 

@@ -14,7 +14,7 @@ import pytest
 
 from building import a_whole_folder
 from running import tally
-from tally.sheets.word_seen import seen
+from tally.sheets.shown.word_seen import seen
 from trust.test_what_papers_show import rewritten
 
 pytestmark = pytest.mark.long

@@ -10,7 +10,7 @@ import openpyxl
 import pytest
 
 from tally.documents.packing import without_times
-from tally.sheets.stored_results import doubted_results, false_results
+from tally.sheets.markup.stored_results import doubted_results, false_results
 
 SHEET = "xl/worksheets/sheet1.xml"
 

@@ -11,10 +11,10 @@ from hypothesis import strategies as st
 from property.raw_sheets import RawSheet, address, package
 from sheet_ways import read_by
 from tally.domain.problem import Problems
-from tally.sheets import stretches as room
+from tally.sheets.formats import stretches as room
+from tally.sheets.formats.xlsx import Spreadsheet
 from tally.sheets.grid import Grid, strings_of_sheet
-from tally.sheets.package import Package
-from tally.sheets.xlsx import Spreadsheet
+from tally.sheets.markup.package import Package
 
 ROWS = st.dictionaries(
     st.integers(0, 60), st.dictionaries(st.integers(0, 5), st.sampled_from(["○", "×", "7", "张三"])), max_size=30

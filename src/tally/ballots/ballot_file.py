@@ -41,10 +41,10 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error, errors_among, info, place, warning
 from tally.domain.regex import regex
 from tally.names.normalise import normalise
+from tally.sheets.formats.stored import StoredWorkbook
 from tally.sheets.grid import Grid, grid_of_rows
 from tally.sheets.parquet import COLUMNAR, ColumnFile, sha256_of
 from tally.sheets.paths import SheetPath, shown_path
-from tally.sheets.stored import StoredWorkbook
 from tally.sheets.table import Table
 from tally.sheets.workbook import DELIMITED, Workbook, open_workbook
 

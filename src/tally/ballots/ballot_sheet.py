@@ -28,7 +28,7 @@ from tally.domain.legend import Mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, Severity, errors_among, info, place, warning
 from tally.sheets.grid import Grid
-from tally.sheets.misleading import noted
+from tally.sheets.looks.misleading import noted
 from tally.sheets.paths import SheetPath
 from tally.sheets.table import Flaw
 from tally.sheets.workbook import DELIMITED, Workbook

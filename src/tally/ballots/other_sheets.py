@@ -23,7 +23,7 @@ from tally.domain.problem import Problem, Problems, Severity, error, errors_amon
 from tally.domain.regex import regex
 from tally.sheets.annotations import is_result
 from tally.sheets.grid import Grid
-from tally.sheets.misleading import noted
+from tally.sheets.looks.misleading import noted
 from tally.sheets.workbook import Workbook
 
 _ANOTHER_LIST = regex("签到|报到|座[次位]|名[单册]|票样|样[票张]|^候选人$|分工|议程|(更正|修改)(记录|登记)|勘误")

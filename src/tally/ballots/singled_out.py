@@ -24,8 +24,8 @@ from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
 from tally.names.namesakes import keys_of
 from tally.names.normalise import find_person, name_key
-from tally.sheets.colours import UNDRESSED, Dress, is_greyed, is_put_out, is_red
 from tally.sheets.grid import Grid
+from tally.sheets.looks.colours import UNDRESSED, Dress, is_greyed, is_put_out, is_red
 
 _BESIDE_A_NAME = regex(r"[-—_:：()（）\[\]【】]")
 _NAMED = 5  # rows or cells that a sentence names

@@ -16,7 +16,7 @@ from tally.ballots.singled_out import coloured_beside, singled_out
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, warning
 from tally.sheets.grid import Grid
-from tally.sheets.misleading import OF_A_BALLOT, misleading
+from tally.sheets.looks.misleading import OF_A_BALLOT, misleading
 from tally.sheets.table import Flaw
 
 LISTED_AT_MOST = 20_000  # places of one mistake that are told one by one

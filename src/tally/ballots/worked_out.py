@@ -20,8 +20,8 @@ from tally.domain.count import AnyPile
 from tally.domain.message import say
 from tally.domain.problem import Problem, place, warning
 from tally.sheets.grid import Grid
-from tally.sheets.package import BROKEN
-from tally.sheets.sheet_scan import FORMULA_ROWS
+from tally.sheets.markup.package import BROKEN
+from tally.sheets.markup.sheet_scan import FORMULA_ROWS
 from tally.sheets.table import address
 
 _ADDED = r"\d{1,6}(\+\d{1,6})+"
@@ -138,7 +138,7 @@ def _opaque(grid: Grid, cells: set[Cell]) -> Iterator[Problem]:
 
 def stale_results(grid: Grid, file: Path) -> Iterator[Problem]:
     """Warn of a sheet that is set to manual calculation, unless its formulas come to what is stored (T324)."""
-    from tally.sheets.stored_results import doubted_results
+    from tally.sheets.markup.stored_results import doubted_results
 
     cells = [""]
     with suppress(*BROKEN, LookupError, TypeError, ParseError):
@@ -151,7 +151,7 @@ def stale_results(grid: Grid, file: Path) -> Iterator[Problem]:
 
 
 def _formulas(grid: Grid, file: Path) -> dict[Cell, str]:
-    from tally.sheets.stored_results import formulas
+    from tally.sheets.markup.stored_results import formulas
 
     with suppress(*BROKEN, LookupError, ParseError):
         if file.suffix.lower() in (".xlsx", ".xlsm", ".et") and file.stat().st_size <= _MOST_BYTES:

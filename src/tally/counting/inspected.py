@@ -11,10 +11,10 @@ from tally.ballots.inspection.files_seen import FileSeen, inspect_file
 from tally.counting.piles import Scope, read_piles
 from tally.domain.election import Election
 from tally.domain.problem import Problems, Severity
+from tally.sheets.formats.xlsx import Spreadsheet
 from tally.sheets.parquet import COLUMNAR
 from tally.sheets.paths import SheetPath, shown_path
 from tally.sheets.workbook import Workbook, open_workbook
-from tally.sheets.xlsx import Spreadsheet
 
 
 def inspect_files(election: Election, targets: Sequence[SheetPath]) -> list[FileSeen]:

@@ -24,7 +24,7 @@ from tally.records import understood
 from tally.records.atomic import SEAL
 from tally.records.originals import laid_out
 from tally.records.seal import as_sealed
-from tally.sheets.retyped import as_a_day
+from tally.sheets.shown.retyped import as_a_day
 
 _STEP = re.compile(" [›?]? ")  # between the steps of a place; GBK has no ›
 OF_BALLOTS = {understood.FILE: "ballots", understood.SHUFFLED: "ballots", understood.CAST: "sp1500-103"}

@@ -18,7 +18,7 @@ from tally.domain.regex import regex
 from tally.domain.text_file import recoded
 from tally.records.saved_again import SEE_SIGNED
 from tally.records.seal import as_sealed, is_listed
-from tally.sheets.word_seen import Seen, seen
+from tally.sheets.shown.word_seen import Seen, seen
 
 _BLANK = regex("_{4,}")
 _TYPED = "(.{0,60}?)"

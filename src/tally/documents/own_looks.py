@@ -12,8 +12,8 @@ from zipfile import ZipFile
 
 from tally.domain.message import Message, say
 from tally.domain.regex import regex
-from tally.sheets.beside_cells import told_of_file
-from tally.sheets.word_seen import seen
+from tally.sheets.shown.beside_cells import told_of_file
+from tally.sheets.shown.word_seen import seen
 
 _ORDINARY = regex(
     r"rPr\.(b|i|u|rFonts\.\w+[tT]heme)=.*|rPr\.color=(..[0-7].[0-7].)|tcPr\.v(Align|Merge)=.*|.*\.(type|lineRule)=.*"

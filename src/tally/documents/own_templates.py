@@ -20,8 +20,8 @@ from tally.documents.sentences import BLANK
 from tally.domain.installed import installing
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems, error
-from tally.sheets.package import BROKEN
-from tally.sheets.word_seen import seen
+from tally.sheets.markup.package import BROKEN
+from tally.sheets.shown.word_seen import seen
 
 FOLDER = "templates"
 NEVER_OWN = ("D16", "D22")  # the papers by which all others are checked

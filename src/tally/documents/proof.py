@@ -31,8 +31,8 @@ from tally.records.plain_words import ruling_words, rulings_by_number
 from tally.records.store import FILE as RECORD
 from tally.records.understood import MARK_WORDS, VOID_TEXTS, addresses, at_hand, piles_as_counted
 from tally.records.verify import ballot_files, election_of
-from tally.sheets.appearance import new_among, of_package
-from tally.sheets.stored_results import false_results
+from tally.sheets.markup.stored_results import false_results
+from tally.sheets.shown.appearance import new_among, of_package
 from tally.sheets.table import address
 
 if TYPE_CHECKING:

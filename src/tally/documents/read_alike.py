@@ -12,7 +12,7 @@ from xml.etree.ElementTree import ParseError
 
 from tally.domain.problem import Problems
 from tally.domain.text_file import json_as_written, recoded
-from tally.sheets.package import BROKEN
+from tally.sheets.markup.package import BROKEN
 
 _QUOTED = 12
 DAMAGED = (*BROKEN, LookupError, TypeError, AttributeError, ParseError, csv.Error, Problems)
@@ -42,7 +42,7 @@ def read_alike(suffix: str, content: bytes, printed: bytes) -> Alike:
             case ".csv":
                 same = _rows(printed, "utf-8-sig") in (_rows(content, "utf-8-sig"), _rows(content, "gb18030"))
             case ".docx":
-                from tally.sheets.word_seen import seen
+                from tally.sheets.shown.word_seen import seen
 
                 found, wanted = seen(content), seen(printed)
                 if found.words == wanted.words and found.looks != wanted.looks:
@@ -93,7 +93,7 @@ def text_of(suffix: str, content: bytes) -> str:
     """Return the words of a paper, its body before its foot; raises one of `DAMAGED`."""
     match suffix:
         case ".docx":
-            from tally.sheets.word_seen import seen
+            from tally.sheets.shown.word_seen import seen
 
             return "\n".join(chain(*sorted(seen(content).words, key=len, reverse=True)))
         case ".xlsx":

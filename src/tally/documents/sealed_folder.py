@@ -30,7 +30,7 @@ from tally.records.saved_again import SEE_SIGNED
 from tally.records.seal import as_sealed, read_manifest
 from tally.records.seal_check import check_seal, dressed_up
 from tally.records.understood import EXPORTS
-from tally.sheets.appearance import but_for, misleads
+from tally.sheets.shown.appearance import but_for, misleads
 
 Record = Mapping[str, Any]
 _QUOTED = ("/hands.json", "/checkin.json", "/plan.json")

@@ -9,10 +9,10 @@ from collections.abc import Mapping
 from zipfile import ZipFile
 
 from tally.domain.message import say
-from tally.sheets.beside_cells import told_beside
-from tally.sheets.stored_results import one_spelling
+from tally.sheets.formats.xlsx import Spreadsheet
+from tally.sheets.markup.stored_results import one_spelling
+from tally.sheets.shown.beside_cells import told_beside
 from tally.sheets.table import Flaw, address
-from tally.sheets.xlsx import Spreadsheet
 
 DRAWN = say("图形、批注")
 _BLANK = re.compile(rb"<\?xml[^<]*<xdr:wsDr[^<]*(</xdr:wsDr>)?")  # LibreOffice saves one for a filter's buttons

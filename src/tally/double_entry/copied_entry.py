@@ -25,12 +25,12 @@ from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, warning
 from tally.domain.regex import regex
 from tally.double_entry.entry import Entry
+from tally.sheets.formats.stored import StoredWorkbook
 from tally.sheets.grid import Grid
-from tally.sheets.origin import created
+from tally.sheets.markup.origin import created
+from tally.sheets.markup.stored_results import formulas
 from tally.sheets.parquet import COLUMNAR
 from tally.sheets.paths import area_of
-from tally.sheets.stored import StoredWorkbook
-from tally.sheets.stored_results import formulas
 from tally.sheets.workbook import open_workbook
 
 _BY_A_PROGRAM = "1980"  # the date in every workbook that is written here

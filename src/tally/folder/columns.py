@@ -19,7 +19,7 @@ from tally.domain.problem import Problem, error, info, place
 from tally.domain.regex import regex
 from tally.names.titles import is_likely_name
 from tally.sheets.annotations import annotates, is_day, is_remark, is_total, says_how_many
-from tally.sheets.misleading import misleading, noted
+from tally.sheets.looks.misleading import misleading, noted
 from tally.sheets.table import Flaw, Table
 
 _ALSO_NAMES = regex("[陆伍][一二三四五六七八九]?[名位人]")  # six or five people, or somebody called Lu or Wu

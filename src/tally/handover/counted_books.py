@@ -25,10 +25,10 @@ from tally.handover.shown_sums import shown_sums
 from tally.records.originals import original
 from tally.records.saved_again import MOST_BYTES
 from tally.sheets.annotations import is_total
-from tally.sheets.appearance import WORKBOOKS, appearance, in_words, misleads
-from tally.sheets.beside_cells import FROZEN, told_beside
 from tally.sheets.grid import Grid
-from tally.sheets.stored_results import Cell, can_be_checked, formulas, results
+from tally.sheets.markup.stored_results import Cell, can_be_checked, formulas, results
+from tally.sheets.shown.appearance import WORKBOOKS, appearance, in_words, misleads
+from tally.sheets.shown.beside_cells import FROZEN, told_beside
 from tally.sheets.table import address, column_of
 from tally.sheets.workbook import TABLES, Workbook, open_workbook
 

@@ -31,9 +31,9 @@ from tally.records.atomic import SEAL
 from tally.records.saved_again import SHOWN, CellChange, listed
 from tally.records.seal import as_sealed
 from tally.records.store import as_typed
+from tally.sheets.formats.xlsx import Spreadsheet
 from tally.sheets.table import address
 from tally.sheets.workbook import TABLES, Workbook, open_workbook
-from tally.sheets.xlsx import Spreadsheet
 
 Record = Mapping[str, Any]
 _Piles = TypeVar("_Piles")

@@ -21,7 +21,7 @@ from tally.domain.problem import Problem, info
 from tally.names.normalise import name_key, normalise
 from tally.sheets.annotations import is_total
 from tally.sheets.grid import Grid
-from tally.sheets.stored_results import Cell, results
+from tally.sheets.markup.stored_results import Cell, results
 from tally.sheets.workbook import Workbook
 
 

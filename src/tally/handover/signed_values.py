@@ -18,7 +18,7 @@ from tally.handover.election_papers import papers_not_ours
 from tally.records.cut_short import is_cut_short
 from tally.records.printed_values import PrintedValue, printed_values
 from tally.records.saved_again import SEE_SIGNED
-from tally.sheets.appearance import misleads
+from tally.sheets.shown.appearance import misleads
 
 
 def signed_values(record: Mapping[str, Any], out: Path, root: Path) -> Iterator[PrintedValue]:

@@ -28,7 +28,7 @@ from tally.records.publish import RECOUNT
 from tally.records.seal import NEVER_LISTED, SAMPLE, journal_is_gone, read_manifest, sealing_figures
 from tally.records.store import FILE, REPLACED, read_record
 from tally.records.unsealed import own_words
-from tally.sheets.appearance import appearance
+from tally.sheets.shown.appearance import appearance
 
 
 def uncompared(record: Mapping[str, Any], out: Path, told: Collection[str]) -> Iterator[Problem]:

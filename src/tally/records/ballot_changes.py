@@ -35,7 +35,7 @@ from tally.records.relisted import relisted, under_present_ids, winners_respelt
 from tally.records.saved_again import changed_since, dressed_since
 from tally.records.store import FILE, read_record
 from tally.records.verify import inputs_of
-from tally.sheets.appearance import misleads
+from tally.sheets.shown.appearance import misleads
 
 _IN_A_LINE, _ON_A_PAGE = 5, 20  # ballots
 Row = tuple[Message | str, tuple[Message, ...], int]  # its name, what was changed, how many of its ballots were not

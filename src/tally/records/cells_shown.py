@@ -10,15 +10,15 @@ from pathlib import Path
 from zipfile import ZipFile, is_zipfile
 
 from tally.domain.message import Message, say
-from tally.sheets.beside_cells import told_beside
-from tally.sheets.known_parts import STYLES
-from tally.sheets.ods_beside import told_in_opendocument
+from tally.sheets.formats.xlsx import Spreadsheet
+from tally.sheets.markup.known_parts import STYLES
+from tally.sheets.markup.stored_results import Cell, formulas
 from tally.sheets.parquet import ROW
-from tally.sheets.retyped import as_a_value, rounded
-from tally.sheets.stored_results import Cell, formulas
+from tally.sheets.shown.beside_cells import told_beside
+from tally.sheets.shown.ods_beside import told_in_opendocument
+from tally.sheets.shown.retyped import as_a_value, rounded
 from tally.sheets.table import Flaw, Table, address
 from tally.sheets.workbook import TABLES, Workbook, open_workbook
-from tally.sheets.xlsx import Spreadsheet
 
 _WITHOUT_NOUGHT = re.compile(rb'(formatCode="[^";]+;[^";]*;);"')
 HIDDEN, DRAWN = say("［隐藏］"), say("上面盖着图形")

@@ -20,7 +20,7 @@ from tally.names.normalise import name_key
 from tally.records.cells_shown import rows_of
 from tally.records.store import FILE as RECORD
 from tally.records.store import as_typed, read_record
-from tally.sheets.stored_results import can_be_checked
+from tally.sheets.markup.stored_results import can_be_checked
 
 Cells = Mapping[str, object]  # by `sheet!A1`
 _A_CELL = regex(r"(?:(.*)!)?[A-Z]+(\d+)")

@@ -37,7 +37,7 @@ from tally.records.sorted_entries import merely_sorted
 from tally.records.store import FILE, REPLACED, read_record
 from tally.records.succession import succession
 from tally.records.understood import EXPORTS
-from tally.sheets.appearance import misleads, new_in
+from tally.sheets.shown.appearance import misleads, new_in
 
 EARLIER_SEALS = f"{REPLACED}/seal-*.json"
 

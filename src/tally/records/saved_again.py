@@ -39,16 +39,16 @@ from tally.records.moved_rows import stay_in_their_sums, tables, teams_kept
 from tally.records.originals import original
 from tally.records.store import FILE as RECORD
 from tally.records.store import read_record
-from tally.sheets.appearance import WORKBOOKS, appearance, new_in
-from tally.sheets.beside_cells import FORMULA
-from tally.sheets.format_rules import format_rules
-from tally.sheets.package import BROKEN
-from tally.sheets.renamed import named_back, renamed_sheets
-from tally.sheets.stored_results import Cell, figures_as_text, of_the_day
+from tally.sheets.markup.package import BROKEN
+from tally.sheets.markup.stored_results import Cell, figures_as_text, of_the_day
+from tally.sheets.shown.appearance import WORKBOOKS, appearance, new_in
+from tally.sheets.shown.beside_cells import FORMULA
+from tally.sheets.shown.format_rules import format_rules
+from tally.sheets.shown.renamed import named_back, renamed_sheets
+from tally.sheets.shown.word_seen import seen
+from tally.sheets.shown.xls_rules import same_rules
 from tally.sheets.table import Flaw, address
-from tally.sheets.word_seen import seen
 from tally.sheets.workbook import TABLES, open_workbook
-from tally.sheets.xls_rules import same_rules
 
 SHOWN = 5
 MOST_BYTES = 32 << 20  # of a workbook that nobody counted, and that is looked through all the same

@@ -32,7 +32,7 @@ from tally.records.paper_index import papers_before, papers_of_a_count
 from tally.records.publish import PROOF, RECOUNT
 from tally.records.saved_again import rows_shown, shown_digest
 from tally.records.store import ENTRIES, FILE, REPLACED, SCANS, read_record
-from tally.sheets.appearance import appearance
+from tally.sheets.shown.appearance import appearance
 
 if TYPE_CHECKING:
     from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey, Ed25519PublicKey

@@ -38,7 +38,7 @@ from tally.records.seal import (
 from tally.records.sorted_entries import merely_sorted
 from tally.records.store import ENTRIES, FILE, REPLACED, SCANS, STARTER, read_record
 from tally.records.unsealed import unsealed, written_elsewhere
-from tally.sheets.appearance import but_for, in_words, misleads, new_in
+from tally.sheets.shown.appearance import but_for, in_words, misleads, new_in
 from tally.sheets.workbook import TABLES
 
 OF_BALLOTS = TABLES - {".txt"} | {".xlsx", ".xlsm", ".xlsb", ".xls", ".et", ".ods", ".parquet", ".toml", ".json"}

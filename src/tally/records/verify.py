@@ -40,7 +40,7 @@ from tally.records.saved_again import SEE_SIGNED, changed_since, dressed_since, 
 from tally.records.store import FILE as RECORD
 from tally.records.store import REPLACED, as_typed, changed, leads_out, parse_record
 from tally.records.vote_chain import outdated_problems
-from tally.sheets.appearance import but_for
+from tally.sheets.shown.appearance import but_for
 
 _OF_HEADINGS = ("T331", "T333", "T334")
 

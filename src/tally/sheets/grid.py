@@ -22,13 +22,13 @@ from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problems, error, place
 from tally.sheets.arrow_columns import numbers_of
-from tally.sheets.colours import Colours
-from tally.sheets.conditions import formatted
 from tally.sheets.extent import WIDEST, reaches_too_far, refuse_long_texts, too_far
-from tally.sheets.looks import as_seen
-from tally.sheets.notes import Notes
+from tally.sheets.looks.cell_looks import as_seen
+from tally.sheets.looks.colours import Colours
+from tally.sheets.looks.conditions import formatted
+from tally.sheets.looks.notes import Notes
+from tally.sheets.markup.sheet_scan import Scan
 from tally.sheets.panics import panics_as_errors
-from tally.sheets.sheet_scan import Scan
 from tally.sheets.table import Area, Flaw, address, cell_text, column_address, date_text, number_text
 
 Codes = npt.NDArray[np.int32]
@@ -130,7 +130,7 @@ class Grid:
     def _colours(self, scan: Scan) -> Colours:
         if not scan.conditions and not scan.looks:
             return scan.colours
-        from tally.sheets.painted import inked, painted
+        from tally.sheets.looks.painted import inked, painted
 
         return inked(scan.colours, scan.looks, self.rows) | painted(scan.conditions, self.text, self.rows, self.columns)
 

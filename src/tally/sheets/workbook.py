@@ -18,8 +18,8 @@ from typing import TYPE_CHECKING, Protocol
 
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, error
-from tally.sheets.approval_lists import LISTS, read_lists
-from tally.sheets.stored import StoredWorkbook
+from tally.sheets.formats.approval_lists import LISTS, read_lists
+from tally.sheets.formats.stored import StoredWorkbook
 from tally.sheets.table import Table
 
 if TYPE_CHECKING:
@@ -87,14 +87,14 @@ def open_workbook(path: Path, shown: str) -> Workbook:
     if suffix == ".xls":
         raise _refuse("T304", shown, say("名为 {suffix}，内容却不是", suffix=suffix), say("按真实格式改好扩展名"))
     if suffix == ".ods":
-        from tally.sheets.ods import read_opendocument
+        from tally.sheets.formats.ods import read_opendocument
 
         return StoredWorkbook(read_opendocument(data, shown), shown, sha256, len(data))
     if suffix == ".xlsb":
-        from tally.sheets.xlsb import read_xlsb
+        from tally.sheets.formats.xlsb import read_xlsb
 
         return StoredWorkbook(read_xlsb(data, shown), shown, sha256, len(data))
-    from tally.sheets.xlsx import Spreadsheet
+    from tally.sheets.formats.xlsx import Spreadsheet
 
     return Spreadsheet(data, shown, sha256)
 
@@ -184,7 +184,7 @@ def _ole(data: bytes, suffix: str, shown: str, sha256: str) -> Workbook:
         raise _refuse("T305", shown, say("文件有打开密码"), say("用表格软件打开，取消密码后另存为 .xlsx"))
     if suffix not in _OLD:
         raise _refuse("T309", shown, say("是旧格式的工作簿（.xls）"), say("扩展名改为 .xls，或用表格软件另存为 .xlsx"))
-    from tally.sheets.xls import read_binary_workbook
+    from tally.sheets.formats.xls import read_binary_workbook
 
     return StoredWorkbook(read_binary_workbook(data, shown), shown, sha256, len(data))
 

@@ -24,8 +24,8 @@ from tally.domain.message import Message, say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
 from tally.names.titles import is_likely_name
-from tally.sheets.colours import UNDRESSED
 from tally.sheets.grid import Grid
+from tally.sheets.looks.colours import UNDRESSED
 from tally.sheets.table import Flaw
 
 _CUT_UP = ("side-by-side", "transposed", "stacked")  # layouts; forms speak of their unread questions themselves

@@ -36,10 +36,10 @@ from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, Severity, place, warning
 from tally.names.titles import is_likely_name
+from tally.sheets.formats.stored import StoredWorkbook
 from tally.sheets.grid import Flags, Grid
 from tally.sheets.parquet import COLUMNAR
 from tally.sheets.paths import SheetPath, area_of, shown_path
-from tally.sheets.stored import StoredWorkbook
 from tally.sheets.table import Area
 from tally.sheets.workbook import DELIMITED, open_workbook
 

@@ -12,7 +12,7 @@ from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import FEW, Problem, Problems, error
 from tally.folder.roster import ROSTER
-from tally.sheets.approval_lists import LISTS
+from tally.sheets.formats.approval_lists import LISTS
 from tally.sheets.parquet import COLUMNAR
 from tally.sheets.paths import SheetPath, answering, is_address, shown_path
 from tally.sheets.workbook import DELIMITED, open_workbook

@@ -39,10 +39,10 @@ from tally.domain.frozen import frozen
 from tally.domain.legend import Legend, fold
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, place, refuse, warning
+from tally.sheets.formats.stored import StoredWorkbook
 from tally.sheets.grid import Grid, Texts
 from tally.sheets.parquet import COLUMNAR, ColumnFile, sha256_of
 from tally.sheets.paths import SheetPath
-from tally.sheets.stored import StoredWorkbook
 from tally.sheets.table import address, addressed
 from tally.sheets.workbook import DELIMITED, Workbook, open_workbook
 

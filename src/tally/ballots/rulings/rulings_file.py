@@ -40,7 +40,7 @@ from tally.folder.columns import Column, Row, read_rows
 from tally.folder.settings_file import SettingsFile
 from tally.settings.toml_file import misnamed
 from tally.sheets.grid import Grid
-from tally.sheets.misleading import noted
+from tally.sheets.looks.misleading import noted
 from tally.sheets.table import Table
 from tally.sheets.workbook import DELIMITED, open_workbook
 

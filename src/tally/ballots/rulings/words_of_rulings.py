@@ -21,7 +21,7 @@ from tally.folder.columns import Row
 from tally.names.namesakes import keys_of
 from tally.names.normalise import find_person
 from tally.sheets.annotations import is_remark
-from tally.sheets.colours import UNDRESSED, is_greyed
+from tally.sheets.looks.colours import UNDRESSED, is_greyed
 from tally.sheets.table import Table
 
 WORDS: Mapping[str, ReadAs] = {

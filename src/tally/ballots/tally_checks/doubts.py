@@ -14,8 +14,8 @@ from tally.domain.count import Tallied
 from tally.domain.election import Contest
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
-from tally.sheets.colours import unstressed
 from tally.sheets.grid import Grid
+from tally.sheets.looks.colours import unstressed
 
 _FEWER = r"^(?!.*(有效|等于|[不无]少选)).*(少选|[未没不]选[满够]|选[得的]?[太过]少|少于应选)"
 _SO_FAR = r"(?<![\d张号])(唱票?|计票?|截)[至到止]+第?\d+张|[(（]累计\W"

@@ -6,7 +6,7 @@ from pathlib import Path
 
 from tally.records.compared_files import laid_out
 from tally.records.saved_again import shown_digest
-from tally.sheets.appearance import appearance, new_in
+from tally.sheets.shown.appearance import appearance, new_in
 
 
 def is_as_compared(file: Path, out: Path, digest: str = "") -> bool:

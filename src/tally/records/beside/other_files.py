@@ -24,8 +24,8 @@ from tally.records.beside.workbooks import MOST_BYTES, left_with_the_congress
 from tally.records.lying_about import TEXTS, misnamed_workbooks, put_by_people, rooms
 from tally.records.paper_index import is_a_paper
 from tally.records.vote_chain import seen_from
+from tally.sheets.formats.xlsx import Spreadsheet
 from tally.sheets.workbook import open_workbook
-from tally.sheets.xlsx import Spreadsheet
 
 _KINDS = TEXTS | {".pdf", ".ofd", ".jpg", ".jpeg", ".png", ".heic", ".bmp", ".rtf", ".zip", ".rar", ".7z", ".fods"}
 _IN_PLACE_OF_A_SHEET = _KINDS - {".txt", ".md"} | {".lnk", ".url"}

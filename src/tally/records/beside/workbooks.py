@@ -19,9 +19,9 @@ from tally.records.lying_about import filled_in, put_by_people, rooms, saved_abo
 from tally.records.store import ENTRIES
 from tally.records.typed_since import BY_HAND, written
 from tally.records.vote_chain import OUT
-from tally.sheets.stored import StoredWorkbook
+from tally.sheets.formats.stored import StoredWorkbook
+from tally.sheets.formats.xlsx import LARGE_GRID, Spreadsheet
 from tally.sheets.workbook import open_workbook
-from tally.sheets.xlsx import LARGE_GRID, Spreadsheet
 
 MOST_BYTES = 1 << 18
 LATER = regex("再次投票|另行选举|重新[投选]")

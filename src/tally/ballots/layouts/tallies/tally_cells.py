@@ -11,7 +11,7 @@ from tally.ballots.remarks import NOTHING
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, error, warning
 from tally.sheets.grid import Grid
-from tally.sheets.misleading import REFUSED, misleading
+from tally.sheets.looks.misleading import REFUSED, misleading
 
 MOST = 100_000_000
 

@@ -1,0 +1,1 @@
+"""A reader for each kind of workbook; `workbook.py` chooses among them."""

@@ -1,0 +1,1 @@
+"""What a person sees of a cell where that is not what it holds: styles, formats, colours, comments."""

@@ -1,0 +1,1 @@
+"""An .xlsx file as XML, gone through with suspicion before any library reads it."""

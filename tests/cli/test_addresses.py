@@ -15,7 +15,7 @@ from tally.api import count, load
 from tally.ballots.files.paths import find_any_files, find_ballot_files
 from tally.ballots.inspection.files_seen import inspect_file
 from tally.counting.piles import read_piles
-from tally.records.verify import verify
+from tally.records.verifying.verify import verify
 from tally.sheets.paths import SheetPath
 
 pytestmark = pytest.mark.long

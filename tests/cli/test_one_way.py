@@ -16,8 +16,8 @@ from tally.counting.inspected import inspect_files
 from tally.double_entry.compare import compare
 from tally.double_entry.entry import read_entries
 from tally.folder.election import read_election
+from tally.records.afterwards.second_thoughts import second_thoughts
 from tally.records.count_election import count_election
-from tally.records.second_thoughts import second_thoughts
 from tally.records.waiting import waiting
 from tally.sheets.formats.xlsx import Spreadsheet
 from tally.sheets.paths import SheetPath

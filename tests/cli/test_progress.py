@@ -220,7 +220,7 @@ def test_ctrl_c_in_a_season_says_that_what_was_counted_has_its_record(tmp_path: 
     root = tmp_path / "season"
     for at in range(20):
         a_whole_folder(root / f"{at:02}")
-    slowly = SLOWLY.replace("tally.counting import piles", "tally.records import season as piles")
+    slowly = SLOWLY.replace("tally.counting import piles", "tally.records.seasons import season as piles")
     arguments = ["count", "--all", str(root)]
     command = [sys.executable, "-c", slowly.replace("count_piece", "count_folder"), *arguments, "--workers", "1"]
     with subprocess.Popen(command, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, start_new_session=True) as count:

@@ -16,7 +16,7 @@ from building import NAMES as TOWN
 from building import TEN, a_whole_folder, a_workbook, ballot_rows
 from running import tally
 from tally.counting.engine import InThisProcess
-from tally.records.season import count_season
+from tally.records.seasons.season import count_season
 from voting import NAMES, an_election_folder, settle, vote
 
 pytestmark = pytest.mark.long

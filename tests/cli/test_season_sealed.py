@@ -10,7 +10,7 @@ import pytest
 
 from building import a_whole_folder
 from running import tally
-from tally.records.purge import purge
+from tally.records.sealed.purge import purge
 from tally.records.store import read_record
 
 pytestmark = pytest.mark.long

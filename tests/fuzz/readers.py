@@ -27,9 +27,9 @@ with atheris.instrument_imports(include=["tally"]):
     from tally.folder.profiles import load_profile
     from tally.folder.roster import read_roster
     from tally.records import journal
-    from tally.records.seal_check import check_seal
+    from tally.records.sealed.seal_check import check_seal
     from tally.records.store import read_record
-    from tally.records.verify import verify
+    from tally.records.verifying.verify import verify
     from tally.rules.rulebook import load_rule_book
     from tally.sheets.workbook import open_workbook
 

@@ -20,8 +20,8 @@ from tally.records import journal
 from tally.records.count_election import count_election
 from tally.records.publish import publish
 from tally.records.seal import seal
-from tally.records.seal_check import check_seal
-from tally.records.verify import verify
+from tally.records.sealed.seal_check import check_seal
+from tally.records.verifying.verify import verify
 
 
 def verified(folder: Path) -> bool:

@@ -22,8 +22,8 @@ sys.path.insert(0, str(Path(__file__).parents[1]))
 from building import a_folder
 from tally.domain.problem import Problems, Severity
 from tally.folder.election import read_election
+from tally.records.afterwards.second_thoughts import second_thoughts
 from tally.records.count_election import count_election
-from tally.records.second_thoughts import second_thoughts
 
 Pile = list[str]  # a ballot is its signs; a space is an empty cell
 Rows = list[Sequence[object]]

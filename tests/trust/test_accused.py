@@ -19,8 +19,8 @@ from building import HEADER, NAMES, a_whole_folder, a_workbook, ballot_rows
 from ruling import ruling
 from running import tally
 from tally.records import journal
-from tally.records.after_the_count import corrected_elsewhere
-from tally.records.corrections import corrections
+from tally.records.afterwards.after_the_count import corrected_elsewhere
+from tally.records.corrected.corrections import corrections
 from tally.records.sampling.audit import TITLE
 from tally.records.store import read_record
 from trust.test_answers import ANNOUNCEMENT, announce, said

@@ -15,8 +15,8 @@ from building import a_whole_folder, a_workbook, ballot_rows
 from running import tally
 from tally.domain.problem import Problems
 from tally.records import journal
-from tally.records.purge import due, purge
-from tally.records.seal_check import check_seal
+from tally.records.sealed.purge import due, purge
+from tally.records.sealed.seal_check import check_seal
 from tally.records.store import read_record
 
 pytestmark = pytest.mark.long

@@ -14,7 +14,7 @@ from openpyxl.worksheet.worksheet import Worksheet
 from building import a_whole_folder
 from office import needs_office, saved_as
 from running import tally
-from tally.records.saved_again import shown_digest
+from tally.records.resaved.saved_again import shown_digest
 from tally.sheets.shown.appearance import appearance, new_in
 from trust.frauds import (
     DRESSED,

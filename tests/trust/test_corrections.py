@@ -10,8 +10,8 @@ import pytest
 
 from building import NAMES, a_whole_folder, a_workbook
 from running import tally
-from tally.records.corrections import corrections
-from tally.records.relisted import under_present_ids
+from tally.records.corrected.corrections import corrections
+from tally.records.corrected.relisted import under_present_ids
 from tally.records.store import read_record
 
 pytestmark = pytest.mark.long

@@ -15,7 +15,7 @@ import pytest
 from building import a_workbook, edit_settings
 from running import count_by_hand, tally
 from tally.records import journal
-from tally.records.ballot_changes import other_files
+from tally.records.corrected.ballot_changes import other_files
 from tally.records.originals import laid_out
 from tally.records.store import read_record
 from trust.frauds import in_cell

@@ -12,7 +12,7 @@ from openpyxl import load_workbook
 from building import NAMES, TEN, a_folder, a_workbook, ballot_rows
 from running import Run, tally
 from tally.domain.message import say
-from tally.records.cells_shown import rows_of
+from tally.records.resaved.cells_shown import rows_of
 from trust.test_later_votes import REVOTE, answer, town, voted_twice  # noqa: F401
 
 pytestmark = pytest.mark.long

@@ -18,7 +18,7 @@ from tally.documents.own_claims import false_claims
 from tally.documents.read_alike import Alike, read_alike
 from tally.handover.free_words import free_words
 from tally.records import journal
-from tally.records.paper_index import note_papers
+from tally.records.printed.paper_index import note_papers
 from tally.records.store import read_record
 from trust.test_answers import announce, said
 from trust.test_corrections import TEN, A, B, numbered

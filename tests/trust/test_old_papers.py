@@ -14,7 +14,7 @@ from office import needs_office, saved_as
 from running import tally
 from tally.documents.own_templates import lines_of
 from tally.documents.paper_kinds import BEFORE_THE_VOTE
-from tally.records.paper_index import EARLY
+from tally.records.printed.paper_index import EARLY
 
 pytestmark = pytest.mark.long
 

@@ -17,7 +17,7 @@ import pytest
 from running import tally
 from tally.domain.check_code import check_code
 from tally.records.store import write_record
-from tally.records.verify import verify
+from tally.records.verifying.verify import verify
 
 pytestmark = pytest.mark.long
 

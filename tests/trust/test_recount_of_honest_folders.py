@@ -14,7 +14,7 @@ from tally.ballots.headings import NOTES
 from tally.folder.election import read_election
 from tally.records.count_election import count_election
 from tally.records.publish import publish
-from tally.records.trial_recount import try_recount
+from tally.records.verifying.trial_recount import try_recount
 from trust.test_recount import recount, tally_sheet
 
 pytestmark = pytest.mark.long

@@ -11,7 +11,7 @@ from openpyxl.styles import Alignment
 
 from building import TEN, a_folder, a_whole_folder, a_workbook, ballot_rows
 from running import tally
-from tally.records.saved_again import changed_since, shown_digest
+from tally.records.resaved.saved_again import changed_since, shown_digest
 from tally.sheets.shown.ods_beside import told_in_opendocument
 from trust.frauds import in_book, in_parts
 from trust.test_shown_otherwise import BOOK, counted

@@ -18,7 +18,7 @@ from office import needs_office, saved_as
 from running import tally
 from tally.records import journal
 from tally.records.seal import sealing_figures
-from tally.records.seal_check import check_seal
+from tally.records.sealed.seal_check import check_seal
 
 pytestmark = pytest.mark.long
 

@@ -15,7 +15,7 @@ from building import TEN, a_whole_folder, a_workbook, ballot_rows
 from running import tally
 from tally.documents import fonts
 from tally.domain.message import say
-from tally.records.ballot_changes import ContestChanges
+from tally.records.corrected.ballot_changes import ContestChanges
 from trust.frauds import in_word
 from voting import NAMES, an_election_folder, vote
 

@@ -21,7 +21,7 @@ from refuse.sheets_of_other_formats import Formula, an_ods
 from tally.documents.own_claims import false_claims
 from tally.records.left_by_programs import is_left_by_a_program
 from tally.records.published import recount
-from tally.records.saved_again import changed_since
+from tally.records.resaved.saved_again import changed_since
 from tally.sheets.shown.appearance import appearance, in_words, misleads, new_in
 from tally.sheets.shown.word_seen import seen
 from trust.frauds import in_book, in_parts

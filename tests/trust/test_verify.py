@@ -18,11 +18,11 @@ from office import needs_office, saved_as
 from running import tally
 from tally.domain.check_code import check_code
 from tally.folder.election import read_election
+from tally.records.comparing.differences import differences
 from tally.records.count_election import count_election
-from tally.records.differences import differences
 from tally.records.publish import publish
 from tally.records.store import write_record
-from tally.records.verify import verify
+from tally.records.verifying.verify import verify
 from trust.flipped_bits import CHECKS, a_sealed_folder, unseen
 
 pytestmark = pytest.mark.long

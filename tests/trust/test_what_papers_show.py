@@ -21,7 +21,7 @@ from openpyxl.worksheet.datavalidation import DataValidation
 from office import needs_office, saved_as
 from running import tally
 from tally.documents.read_alike import Alike, read_alike
-from tally.records.saved_again import changed_since
+from tally.records.resaved.saved_again import changed_since
 from tally.records.store import read_record
 from tally.sheets.shown.ods_beside import told_in_opendocument
 

@@ -8,8 +8,8 @@ from pathlib import Path
 
 from tally.domain.ruling import ReadAs, Ruling
 from tally.folder.election import read_election
+from tally.records.comparing.field_words import BY_PART, FIELDS, ONLY_PLACES, VALUES
 from tally.records.count_election import count_election
-from tally.records.field_words import BY_PART, FIELDS, ONLY_PLACES, VALUES
 
 SAMPLE = Path(__file__).parents[2] / "sample_ballots" / "congress"
 KNOWN = {*FIELDS, *VALUES, *ONLY_PLACES, *(field for _, field in BY_PART)}

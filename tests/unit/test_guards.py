@@ -28,14 +28,14 @@ from tally.documents.blocks import Code, Paper, Table, read
 from tally.documents.plain import as_markdown, as_text
 from tally.domain.problem import Problems
 from tally.folder.election import read_election
+from tally.records.comparing.differences import differences
 from tally.records.count_election import count_election
-from tally.records.differences import differences
 from tally.records.doctor import checks
 from tally.records.places.partial import read_partial
 from tally.records.plausibility import MOST_EXACT, is_beyond_chance
 from tally.records.publish import publish
-from tally.records.purge import purge
 from tally.records.sampling.vote_margin import assertions, reaches
+from tally.records.sealed.purge import purge
 from tally.records.store import parse_record, read_record
 from tally.records.understood import at_hand
 

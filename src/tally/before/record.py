@@ -17,7 +17,7 @@ from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, as_recorded, error
 from tally.domain.text_file import json_as_written, recoded
 from tally.records.atomic import write_atomically
-from tally.records.differences import differences, is_rounding
+from tally.records.comparing.differences import differences, is_rounding
 
 Consult = Callable[[Path], tuple[dict[str, Any], tuple[Problem, ...]]]
 

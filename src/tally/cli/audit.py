@@ -67,13 +67,13 @@ def command(
     from tally.counting.canvass import canvass
     from tally.documents.explain_change import distances
     from tally.domain.problem import error, refuse
-    from tally.records.after_the_count import replaced_since
+    from tally.records.afterwards.after_the_count import replaced_since
     from tally.records.as_recorded import as_recorded
     from tally.records.late_inputs import came_since
-    from tally.records.later_votes import read_handed_on
     from tally.records.sampling.audit import compare, plans
+    from tally.records.sealed.later_votes import read_handed_on
     from tally.records.store import read_record
-    from tally.records.verify import election_of
+    from tally.records.verifying.verify import election_of
     from tally.records.waiting import read_again
 
     path, given = find_record(record, election)
@@ -193,7 +193,7 @@ def _by_hand(plan: Plan) -> Message:
 
 
 def _findings(findings: Sequence[Finding], whole: Sequence[Plan], limit: Fraction, console: Console) -> str:
-    from tally.records.plain_words import ruling_words
+    from tally.records.comparing.plain_words import ruling_words
 
     lines = [
         console.text(say("{office}：{sentence}", office=plan.contest.office, sentence=_by_hand(plan))) for plan in whole

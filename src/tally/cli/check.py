@@ -39,7 +39,7 @@ def command(
     from tally.handover.election_papers import vote_on_method
     from tally.records.atomic import SEAL
     from tally.records.beside.other_candidates import margin_in_doubt
-    from tally.records.printed_method import printed_method
+    from tally.records.printed.printed_method import printed_method
     from tally.rules.checks.run import run
     from tally.rules.rulebook import rule_book
 

@@ -211,11 +211,11 @@ def count_place(
     from tally.ballots.files.paths import open_elsewhere
     from tally.counting.piles import Scope, refuse_errors
     from tally.domain.check_code import canonical
+    from tally.records.afterwards.second_thoughts import not_counted
     from tally.records.atomic import write_atomically
     from tally.records.beside.barred_elsewhere import barred_at_a_place
     from tally.records.count_election import nothing_given, read_entered
     from tally.records.places.partial import OF_THE_PLACE, SUFFIX, called_alike, make_partial, with_warnings
-    from tally.records.second_thoughts import not_counted
     from tally.records.store import outside
 
     if election.places and place not in election.places:

@@ -36,8 +36,8 @@ def command(
 
     退出状态：0 两份记录相同；1 不同。
     """
-    from tally.records.ballot_changes import ballot_changes, files_saved
-    from tally.records.correction import as_json, notice, reopened_for
+    from tally.records.corrected.ballot_changes import ballot_changes, files_saved
+    from tally.records.corrected.correction import as_json, notice, reopened_for
     from tally.records.publish import out_folder
     from tally.records.store import read_record
 
@@ -80,8 +80,8 @@ def command(
 def _named(word: str | None) -> Path:
     """Return the record that a path names, or a check code or figure code from the announcement."""
     from tally.domain.check_code import figure_code
+    from tally.records.sealed.typed_values import means
     from tally.records.store import REPLACED, read_record
-    from tally.records.typed_values import means
 
     if (
         word is None
@@ -104,8 +104,8 @@ def _named(word: str | None) -> Path:
 
 def _last_replaced(record: Path) -> Path | None:
     """Return the record whose place this one took; None where neither it nor a later vote was corrected."""
-    from tally.records.later_votes import votes_after
-    from tally.records.printed_values import replaced_codes
+    from tally.records.sealed.later_votes import votes_after
+    from tally.records.sealed.printed_values import replaced_codes
     from tally.records.store import REPLACED, read_record
 
     if not (codes := replaced_codes(record.parent)):

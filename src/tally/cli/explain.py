@@ -48,7 +48,7 @@ def command(
     from tally.folder.location import find_election
     from tally.records.doctor import unchanged_problems
     from tally.records.late_inputs import came_since
-    from tally.records.later_votes import read_handed_on
+    from tally.records.sealed.later_votes import read_handed_on
     from tally.records.store import FILE, read_record
     from tally.rules.rulebook import rule_book
 
@@ -72,7 +72,7 @@ def command(
     refuse_unknown_contest(read, contest or "")
     if name is not None:
         from tally.documents.explain_person import explain_person
-        from tally.records.after_the_count import ballots_changed
+        from tally.records.afterwards.after_the_count import ballots_changed
 
         console.tell(ballots_changed(record, read.folder))
         _say(console, explain_person(record, book, name, contest or ""))

@@ -42,11 +42,11 @@ def command(
     from tally.documents.export import exported
     from tally.documents.sources import election_folder, foreign_record
     from tally.records import journal, understood
-    from tally.records.after_the_count import ballots_changed, replaced_since
+    from tally.records.afterwards.after_the_count import ballots_changed, replaced_since
     from tally.records.atomic import write_atomically
     from tally.records.publish import out_folder
     from tally.records.store import read_record
-    from tally.records.verify import election_of
+    from tally.records.verifying.verify import election_of
     from tally.records.vote_chain import outdated_problems, seen_from
 
     path, given = find_record(record, election)

@@ -106,7 +106,7 @@ def _rows(lines: Sequence[Line], console: Console) -> Iterator[list[str]]:
 
 
 def _content(line: dict[str, Any], console: Console) -> str:
-    from tally.records.plain_words import detail_words
+    from tally.records.comparing.plain_words import detail_words
 
     details, inputs = line.get("details"), line.get("inputs")
     parts = (

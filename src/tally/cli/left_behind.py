@@ -13,10 +13,10 @@ from tally.counting.trial import trial_election
 from tally.documents.scaffold import NewElection
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems
+from tally.records.afterwards.second_thoughts import not_counted
 from tally.records.beside.notes import hand_counts_left_behind, notes_left_behind, teams_left_behind
 from tally.records.beside.unused_ballots import MOST_BALLOTS
 from tally.records.count_election import count_election
-from tally.records.second_thoughts import not_counted
 
 _TAKE_IT_ALONG = say("是这次选举的，放进选举目录，计票时就会核对；用不着的，不用管")
 

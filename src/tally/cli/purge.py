@@ -30,7 +30,7 @@ def command(
     if yes and not by.strip():
         raise MisuseError(say("写明谁批准"), "--by")
     from tally.folder.location import find_election
-    from tally.records.purge import due, purge, purgeable
+    from tally.records.sealed.purge import due, purge, purgeable
     from tally.records.store import FILE, read_record
 
     root = find_election(election).parent

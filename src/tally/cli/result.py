@@ -34,12 +34,12 @@ def leave(
     `places` are the folders in which they were counted; the files `along` are written with the record;
     `doubts` are said last, where they are seen."""
     from tally.ballots.notes.unused_text import beside_candidates
+    from tally.records.afterwards.second_thoughts import second_thoughts
     from tally.records.beside.other_files import not_made_use_of
     from tally.records.beside.other_folders import other_folders
     from tally.records.publish import publish
     from tally.records.questions.look_first import look_first
     from tally.records.questions.withheld_approvals import not_asked_again
-    from tally.records.second_thoughts import second_thoughts
     from tally.records.store import outside
 
     thoughts = [*second_thoughts(canvass, record), *other_folders(canvass.election, record, places)]

@@ -83,9 +83,9 @@ def _check(folder: Path, path: Path, public: str | None, console: Console) -> No
     from tally.documents.sealed_folder import seal_findings
     from tally.handover.election_papers import papers_not_ours
     from tally.records import journal
-    from tally.records.later_votes import with_votes_before
-    from tally.records.put_back import put_back
+    from tally.records.corrected.put_back import put_back
     from tally.records.seal import read_manifest
+    from tally.records.sealed.later_votes import with_votes_before
     from tally.records.store import FILE, read_record
     from tally.records.unpacked import without_originals
 

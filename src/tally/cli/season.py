@@ -35,7 +35,7 @@ def count_all(console: Console, root: Path, second: str | None, resume: bool, ou
     from tally.counting.piles import Progress
     from tally.documents.season import season_parquet, season_table, season_workbook
     from tally.records.atomic import write_together
-    from tally.records.season import count_season
+    from tally.records.seasons.season import count_season
 
     try:
         with bar(console) as line:

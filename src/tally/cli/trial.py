@@ -53,13 +53,13 @@ def try_count(
     from tally.counting.trial import trial_election
     from tally.documents.trial_page import trial_page
     from tally.names.unlike_names import unlike_names
+    from tally.records.afterwards.second_thoughts import second_thoughts
     from tally.records.beside.other_files import among_teams, slips_beside
     from tally.records.count_election import count_election
     from tally.records.questions.fewer_ballots import is_of_a_folder
     from tally.records.questions.look_first import look_first
     from tally.records.questions.part_of_the_hall import each_kind_once, more_than_the_hall, part_of_the_hall
     from tally.records.questions.withheld_approvals import is_of_bare_names, not_asked_again
-    from tally.records.second_thoughts import second_thoughts
 
     others = [*(("collected", one) for one in collected or ()), *(("second", one) for one in second)]
     typed = Line("count", paths, present, legend, others, own_signs)

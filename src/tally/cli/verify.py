@@ -16,8 +16,8 @@ from tally.domain.message import Message, say
 from tally.domain.problem import Problem, error, errors_among, warning
 
 if TYPE_CHECKING:
-    from tally.records.printed_values import PrintedValue
-    from tally.records.verify import Verification
+    from tally.records.sealed.printed_values import PrintedValue
+    from tally.records.verifying.verify import Verification
 
 _NAMED = 8  # files
 _GROUP = "[0-9A-Za-z]{4}"
@@ -48,7 +48,7 @@ def command(
     """
     from tally.before.record import is_consulted
     from tally.handover.verified_folder import left_to_type, values_on_papers, verify_folder
-    from tally.records.typed_values import is_a_label, named
+    from tally.records.sealed.typed_values import is_a_label, named
 
     words = [*(record or ())]
     words = words[2:] if words[:2] == ["tally", "verify"] else words  # the paper's whole line, behind one's own
@@ -88,7 +88,7 @@ def _confirm(
     console: Console, values: Sequence[tuple[str, PrintedValue | None]], result: Verification, *, merged: bool
 ) -> list[Problem]:
     """Say of each value typed what it is of; return a problem (T861) for one that is of nothing here."""
-    from tally.records.ballot_changes import compared_with_now
+    from tally.records.corrected.ballot_changes import compared_with_now
     from tally.records.vote_chain import seen_from
 
     problems = []

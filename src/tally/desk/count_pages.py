@@ -26,17 +26,17 @@ from tally.documents.sources import OUT
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, Severity, error
 from tally.folder.election import FILE, read_election
-from tally.records.after_the_count import ballots_changed
+from tally.records.afterwards.after_the_count import ballots_changed
+from tally.records.afterwards.second_thoughts import second_thoughts
 from tally.records.beside.other_files import not_made_use_of
 from tally.records.count_election import count_election
 from tally.records.publish import publish
 from tally.records.questions.look_first import look_first
 from tally.records.questions.other_readings import printed_as_listed
-from tally.records.second_thoughts import second_thoughts
 from tally.records.store import FILE as RECORD
 from tally.records.store import read_record
 from tally.records.typed_since import BALLOTS
-from tally.records.verify import located, recount
+from tally.records.verifying.verify import located, recount
 from tally.records.vote_chain import outdated_problems
 
 if TYPE_CHECKING:

@@ -22,7 +22,7 @@ from tally.domain.kinds import Stage
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, error, refuse
 from tally.folder.election import FILE
-from tally.records.after_the_count import ballots_changed
+from tally.records.afterwards.after_the_count import ballots_changed
 from tally.records.store import FILE as RECORD
 
 if TYPE_CHECKING:

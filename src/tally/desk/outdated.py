@@ -11,7 +11,7 @@ from tally.desk.desk import FIRST
 from tally.desk.typing_doubts import typing_doubts
 from tally.domain.message import say
 from tally.domain.problem import Problem, error
-from tally.records.after_the_count import changed_files
+from tally.records.afterwards.after_the_count import changed_files
 from tally.records.journal import sha256
 from tally.records.store import FILE as RECORD
 from tally.records.typed_since import kept_doubts, written

@@ -33,9 +33,9 @@ from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems, error, refuse
 from tally.handover.election_papers import note_papers_before, print_election_papers
-from tally.records.after_the_count import ballots_changed
+from tally.records.afterwards.after_the_count import ballots_changed
 from tally.records.atomic import SEAL
-from tally.records.paper_index import note_papers, statements
+from tally.records.printed.paper_index import note_papers, statements
 
 if TYPE_CHECKING:
     from starlette.requests import Request

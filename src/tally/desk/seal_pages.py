@@ -11,7 +11,7 @@ from tally.desk.typing_doubts import typing_doubts
 from tally.documents.sources import OUT
 from tally.domain.problem import Problem, refuse
 from tally.folder.election import FILE
-from tally.records.after_the_count import ballots_changed
+from tally.records.afterwards.after_the_count import ballots_changed
 from tally.records.seal import sealing_figures
 from tally.records.typed_since import BALLOTS, kept_doubts, typed_since
 

@@ -13,8 +13,8 @@ from tally.desk.typed import Form
 from tally.domain.message import Message, say
 from tally.domain.problem import place
 from tally.records.atomic import refuse_sealed, write_atomically
-from tally.records.paper_index import said_before
-from tally.records.printed_order import last_order
+from tally.records.printed.paper_index import said_before
+from tally.records.printed.printed_order import last_order
 from tally.records.store import ENTRIES
 from tally.records.typing_doubts import TypingDoubt
 from tally.records.vote_chain import OUT

@@ -25,7 +25,7 @@ from tally.domain.offices import deputy_secretaries
 from tally.domain.percent import rate
 from tally.domain.pile_name import pile_called
 from tally.domain.text_width import text_width
-from tally.records.plain_words import ruling_words, rulings_by_number
+from tally.records.comparing.plain_words import ruling_words, rulings_by_number
 from tally.records.vote_chain import preliminary
 
 INTRODUCTION = {

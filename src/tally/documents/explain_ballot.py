@@ -18,7 +18,7 @@ from tally.domain.legend import Mark
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, error
 from tally.domain.ruling import names_pile
-from tally.records.plain_words import ruled_as
+from tally.records.comparing.plain_words import ruled_as
 from tally.records.waiting import BallotsAgain
 from tally.rules.book import RuleBook
 from tally.sheets.table import address

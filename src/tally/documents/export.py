@@ -13,7 +13,7 @@ from tally.folder.election import read_election
 from tally.records import understood
 from tally.records.as_recorded import as_recorded
 from tally.records.late_inputs import came_since
-from tally.records.verify import ballot_files
+from tally.records.verifying.verify import ballot_files
 
 NAMES = {
     "sp1500-100": "election-results.json",

@@ -15,7 +15,7 @@ from tally.domain.problem import Problem, error, errors_among, refuse
 from tally.folder.election import FILE, read_election
 from tally.folder.previous import read_previous
 from tally.records import journal
-from tally.records.after_the_count import ballots_changed
+from tally.records.afterwards.after_the_count import ballots_changed
 from tally.records.atomic import SEAL
 from tally.records.doctor import unchanged_problems, unsettled_problems
 from tally.records.following.first_plenary import plenary_held_back, unrelated_problem

@@ -13,7 +13,7 @@ from tally.documents.in_use import filled_blanks
 from tally.documents.read_alike import DAMAGED, but_for_spaces, text_of
 from tally.domain.message import Message, say
 from tally.domain.text_file import recoded
-from tally.records.cut_short import CUT_SHORT, is_cut_short
+from tally.records.sealed.cut_short import CUT_SHORT, is_cut_short
 from tally.sheets.shown.word_seen import seen
 
 _BEFORE, _AFTER = 10, 20  # letters quoted round the first that differs

@@ -16,7 +16,7 @@ from tally.domain.message import Message, say
 from tally.domain.problem import Problem, error, warning
 from tally.domain.regex import regex
 from tally.domain.text_file import recoded
-from tally.records.saved_again import SEE_SIGNED
+from tally.records.resaved.saved_again import SEE_SIGNED
 from tally.records.seal import as_sealed, is_listed
 from tally.sheets.shown.word_seen import Seen, seen
 

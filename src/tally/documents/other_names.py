@@ -14,8 +14,8 @@ from tally.documents.read_alike import DAMAGED, Alike, read_alike
 from tally.documents.reprint import code_of, reprinted
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems
-from tally.records.paper_index import is_a_paper, known_papers
-from tally.records.printed_values import replaced_codes
+from tally.records.printed.paper_index import is_a_paper, known_papers
+from tally.records.sealed.printed_values import replaced_codes
 from tally.records.store import REPLACED
 
 Printed = Mapping[str, Sequence[bytes]]

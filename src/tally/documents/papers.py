@@ -21,8 +21,8 @@ from tally.domain.frozen import frozen
 from tally.domain.message import Translate, say
 from tally.domain.problem import Problems, error
 from tally.messages import translator
+from tally.records.corrected.warned import about_rulings, looking_otherwise, parts_counted, taken_on_trust
 from tally.records.understood import needs_list
-from tally.records.warned import about_rulings, looking_otherwise, parts_counted, taken_on_trust
 
 REHEARSAL = "演练-"
 FORMATS = ("docx", "xlsx", "pdf", "html", "md", "txt")

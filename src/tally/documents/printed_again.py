@@ -29,14 +29,14 @@ from tally.documents.sources import font_file
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, error, warning
 from tally.records.atomic import SEAL
-from tally.records.cut_short import CUT_SHORT, is_cut_short
 from tally.records.left_by_programs import READ, is_for_people, is_left_by_a_program
 from tally.records.originals import FILE as ORIGINALS
 from tally.records.originals import not_originals
-from tally.records.paper_index import EARLY, is_as_noted, papers_before, papers_of_a_count, papers_of_others
+from tally.records.printed.paper_index import EARLY, is_as_noted, papers_before, papers_of_a_count, papers_of_others
 from tally.records.publish import PROOF, RECOUNT, recount_script
-from tally.records.saved_again import SEE_SIGNED
+from tally.records.resaved.saved_again import SEE_SIGNED
 from tally.records.seal import as_sealed
+from tally.records.sealed.cut_short import CUT_SHORT, is_cut_short
 from tally.records.store import FILE as RECORD
 from tally.records.store import REPLACED
 from tally.sheets.markup.package import BROKEN

@@ -24,13 +24,13 @@ from tally.folder.election import read_election
 from tally.names.namesakes import written_in
 from tally.records.as_recorded import as_recorded
 from tally.records.atomic import write_atomically
-from tally.records.handled import ROW
+from tally.records.comparing.plain_words import ruling_words, rulings_by_number
 from tally.records.late_inputs import came_since
 from tally.records.originals import laid_out
-from tally.records.plain_words import ruling_words, rulings_by_number
+from tally.records.resaved.handled import ROW
 from tally.records.store import FILE as RECORD
 from tally.records.understood import MARK_WORDS, VOID_TEXTS, addresses, at_hand, piles_as_counted
-from tally.records.verify import ballot_files, election_of
+from tally.records.verifying.verify import ballot_files, election_of
 from tally.sheets.markup.stored_results import false_results
 from tally.sheets.shown.appearance import new_among, of_package
 from tally.sheets.table import address

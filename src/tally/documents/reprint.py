@@ -21,7 +21,7 @@ from tally.folder.election import read_election
 from tally.messages import translator
 from tally.records.atomic import SEAL
 from tally.records.opening import opening_record
-from tally.records.paper_index import EARLY
+from tally.records.printed.paper_index import EARLY
 
 
 def reprinted(

@@ -13,7 +13,7 @@ from tally.documents.context import view
 from tally.documents.layout import table
 from tally.domain.message import Message, Translate, say
 from tally.domain.regex import regex
-from tally.records.plain_words import ruling_words, rulings_by_number
+from tally.records.comparing.plain_words import ruling_words, rulings_by_number
 
 CANDIDATES = (say("序号"), say("候选人"), say("赞成"), say("不赞成"), say("弃权"), say("部分无效"), say("结果"))
 _ONCE = say(

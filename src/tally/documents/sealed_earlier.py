@@ -18,8 +18,8 @@ from tally.domain.message import Message, say
 from tally.domain.problem import Problems
 from tally.records import journal
 from tally.records.originals import laid_out
-from tally.records.printed_values import replaced_codes
 from tally.records.seal import as_sealed, journal_is_gone, read_manifest
+from tally.records.sealed.printed_values import replaced_codes
 from tally.records.store import FILE as RECORD
 from tally.records.store import REPLACED, read_record
 

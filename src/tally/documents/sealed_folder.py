@@ -21,14 +21,14 @@ from tally.domain.installed import edition
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, Severity, error, errors_among, warning
 from tally.folder.election import read_election
-from tally.records.cut_short import is_cut_short
-from tally.records.handled import SHOW_ROWS, but_hidden
 from tally.records.originals import laid_out
-from tally.records.paper_index import known_papers, papers_before, papers_of_a_count
+from tally.records.printed.paper_index import known_papers, papers_before, papers_of_a_count
 from tally.records.publish import RECOUNT, script_problems
-from tally.records.saved_again import SEE_SIGNED
+from tally.records.resaved.handled import SHOW_ROWS, but_hidden
+from tally.records.resaved.saved_again import SEE_SIGNED
 from tally.records.seal import as_sealed, read_manifest
-from tally.records.seal_check import check_seal, dressed_up
+from tally.records.sealed.cut_short import is_cut_short
+from tally.records.sealed.seal_check import check_seal, dressed_up
 from tally.records.understood import EXPORTS
 from tally.sheets.shown.appearance import but_for, misleads
 

@@ -17,9 +17,9 @@ from tally.double_entry.entry import Entry
 from tally.handover.evidence import MOST_FILES, Evidence
 from tally.handover.settled_entries import ASK, SEE_THE_PAPER
 from tally.records import compared_files
-from tally.records.ballot_changes import entry_changes
+from tally.records.corrected.ballot_changes import entry_changes
 from tally.records.journal import Line
-from tally.records.saved_again import cells_changed, listed
+from tally.records.resaved.saved_again import cells_changed, listed
 
 _NAMED = 12  # ballots
 

@@ -23,7 +23,7 @@ from tally.folder.team import DEPUTIES_SHEET, TEAM_SHEET
 from tally.handover.free_words import letters, voted_on
 from tally.handover.shown_sums import shown_sums
 from tally.records.originals import original
-from tally.records.saved_again import MOST_BYTES
+from tally.records.resaved.saved_again import MOST_BYTES
 from tally.sheets.annotations import is_total
 from tally.sheets.grid import Grid
 from tally.sheets.markup.stored_results import Cell, can_be_checked, formulas, results

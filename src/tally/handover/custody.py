@@ -23,8 +23,8 @@ from tally.records.compared_files import files_of
 from tally.records.loose_texts import text_of
 from tally.records.lying_about import TEXTS
 from tally.records.places.place_codes import place_codes
-from tally.records.printed_values import replaced_codes
 from tally.records.seal import files_beside, made_files
+from tally.records.sealed.printed_values import replaced_codes
 from tally.records.store import FILE, REPLACED, read_record
 from tally.records.vote_chain import seen_from
 from tally.sheets.workbook import open_workbook

@@ -13,9 +13,9 @@ from tally.documents.papers import FORMATS, PrintedPaper, print_papers
 from tally.domain.message import Translate, say
 from tally.domain.problem import Problem, Problems, Severity, errors_among, refuse
 from tally.messages import translator
-from tally.records.corrections import corrections
+from tally.records.corrected.corrections import corrections
 from tally.records.journal import noted_in
-from tally.records.printed_method import note_method
+from tally.records.printed.printed_method import note_method
 from tally.records.seal import sealing_figures
 from tally.records.store import FILE, REPLACED, read_record
 from tally.records.vote_chain import outdated_problems
@@ -55,7 +55,7 @@ def papers_not_ours(record: Record, folder: Path, root: Path, out: Path) -> list
     from tally.documents.printed_again import changed_papers  # loads every reader of ballots, which printing needs not
     from tally.documents.reprint import reprinted
     from tally.documents.sealed_earlier import OF_CORRECTIONS
-    from tally.records.printed_values import replaced_codes
+    from tally.records.sealed.printed_values import replaced_codes
 
     forms = [form for form in FORMATS if any(folder.glob(f"*.{form}"))]
     also: dict[str, list[bytes]] = {}

@@ -20,8 +20,8 @@ from tally.records import compared_files, journal, originals
 from tally.records.beside.other_results import Record
 from tally.records.beside.unused_ballots import as_counted
 from tally.records.lying_about import put_by_people
-from tally.records.printed_values import replaced_codes
 from tally.records.seal import files_beside
+from tally.records.sealed.printed_values import replaced_codes
 from tally.records.store import FILE, REPLACED, SCANS, as_typed, read_record
 from tally.records.vote_chain import seen_from
 from tally.sheets.markup.package import BROKEN

@@ -18,8 +18,8 @@ from tally.folder.election import FILE as ELECTION
 from tally.folder.previous import read_previous
 from tally.messages import translator
 from tally.records.following.next_election import next_elections
-from tally.records.later_votes import read_handed_on
-from tally.records.printed_values import replaced_codes
+from tally.records.sealed.later_votes import read_handed_on
+from tally.records.sealed.printed_values import replaced_codes
 from tally.records.store import FILE
 from tally.records.vote_chain import OUT
 

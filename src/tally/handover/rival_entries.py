@@ -26,11 +26,11 @@ from tally.handover.changed_before import are_kept, beside_the_counted, changed_
 from tally.handover.custody import gaps_in_custody, until_sealed
 from tally.handover.evidence import ENTRIES, MOST_FILES, Evidence, gathered
 from tally.handover.settled_entries import ASK, SEE_THE_PAPER, Settled, duly_settled
+from tally.records.afterwards.said_when_made import said_when_made
 from tally.records.beside.notes import notes_beside
 from tally.records.beside.other_results import Record
 from tally.records.beside.unused_ballots import MOST_BALLOTS, other_ballots, piles_of
 from tally.records.lying_about import unread_texts
-from tally.records.said_when_made import said_when_made
 from tally.sheets.paths import SheetPath
 from tally.sheets.workbook import open_workbook
 

@@ -28,7 +28,7 @@ from tally.folder.election import read_election
 from tally.records import originals, understood
 from tally.records.as_recorded import as_recorded
 from tally.records.atomic import SEAL
-from tally.records.saved_again import SHOWN, CellChange, listed
+from tally.records.resaved.saved_again import SHOWN, CellChange, listed
 from tally.records.seal import as_sealed
 from tally.records.store import as_typed
 from tally.sheets.formats.xlsx import Spreadsheet

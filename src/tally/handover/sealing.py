@@ -20,18 +20,18 @@ from tally.folder.election import read_election
 from tally.handover.earlier_votes import earlier_votes
 from tally.handover.election_papers import papers_not_ours
 from tally.records import journal, originals
-from tally.records.after_the_count import corrected_elsewhere, with_later_signs
+from tally.records.afterwards.after_the_count import corrected_elsewhere, with_later_signs
 from tally.records.atomic import SEAL, write_atomically
 from tally.records.doctor import open_problems
-from tally.records.later_votes import built_on
 from tally.records.noted_count import told_otherwise
-from tally.records.paper_index import papers_of_a_count, said_before
+from tally.records.printed.paper_index import papers_of_a_count, said_before
 from tally.records.publish import RECOUNT, recount_script
 from tally.records.questions.other_readings import other_settings
 from tally.records.seal import seal, sealing_figures
+from tally.records.sealed.later_votes import built_on
 from tally.records.store import FILE, outside, read_record
-from tally.records.trial_recount import try_recount
-from tally.records.verify import verify
+from tally.records.verifying.trial_recount import try_recount
+from tally.records.verifying.verify import verify
 
 if TYPE_CHECKING:
     from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey

@@ -15,9 +15,9 @@ from tally.domain.problem import Problems, errors_among
 from tally.folder.election import FILE as ELECTION
 from tally.folder.election import read_election
 from tally.handover.election_papers import papers_not_ours
-from tally.records.cut_short import is_cut_short
-from tally.records.printed_values import PrintedValue, printed_values
-from tally.records.saved_again import SEE_SIGNED
+from tally.records.resaved.saved_again import SEE_SIGNED
+from tally.records.sealed.cut_short import is_cut_short
+from tally.records.sealed.printed_values import PrintedValue, printed_values
 from tally.sheets.shown.appearance import misleads
 
 

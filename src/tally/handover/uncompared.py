@@ -20,14 +20,15 @@ from tally.domain.installed import edition
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, info, warning
 from tally.domain.text_file import recoded
-from tally.records import compared_files, journal, originals, paper_index, understood
+from tally.records import compared_files, journal, originals, understood
 from tally.records.atomic import SEAL
 from tally.records.left_by_programs import is_for_people, is_left_by_a_program
-from tally.records.printed_values import EARLIER_SEALS, replaced_codes
+from tally.records.printed import paper_index
 from tally.records.publish import RECOUNT
 from tally.records.seal import NEVER_LISTED, SAMPLE, journal_is_gone, read_manifest, sealing_figures
+from tally.records.sealed.printed_values import EARLIER_SEALS, replaced_codes
+from tally.records.sealed.unsealed import own_words
 from tally.records.store import FILE, REPLACED, read_record
-from tally.records.unsealed import own_words
 from tally.sheets.shown.appearance import appearance
 
 

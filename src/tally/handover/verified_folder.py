@@ -25,10 +25,18 @@ from tally.handover.side_words import side_words
 from tally.handover.signed_values import signed_values
 from tally.handover.uncompared import other_records, uncompared, words_in_the_index, words_in_the_manifest
 from tally.records import journal
-from tally.records.after_the_count import corrected_elsewhere, replaced_since, with_later_signs
+from tally.records.afterwards.after_the_count import corrected_elsewhere, replaced_since, with_later_signs
 from tally.records.atomic import SEAL
 from tally.records.beside.superseded import superseded
-from tally.records.later_votes import (
+from tally.records.corrected.put_back import put_back
+from tally.records.corrected.warned import parts_counted, taken_on_trust, warnings_of
+from tally.records.noted_count import told_otherwise
+from tally.records.places.partial import remark_of
+from tally.records.printed.paper_index import said_before
+from tally.records.publish import out_folder
+from tally.records.questions.other_readings import other_settings
+from tally.records.seal import SAMPLE, damaged_manifest, elections_below, files_beside
+from tally.records.sealed.later_votes import (
     built_on,
     followed,
     not_handed_on,
@@ -36,22 +44,14 @@ from tally.records.later_votes import (
     votes_after,
     with_votes_before,
 )
-from tally.records.noted_count import told_otherwise
-from tally.records.paper_index import said_before
-from tally.records.places.partial import remark_of
-from tally.records.printed_values import PrintedValue, of_record, replaced_codes, sealed_as_replaced
-from tally.records.publish import out_folder
-from tally.records.put_back import put_back
-from tally.records.questions.other_readings import other_settings
-from tally.records.seal import SAMPLE, damaged_manifest, elections_below, files_beside
-from tally.records.still_to_type import still_to_type
+from tally.records.sealed.printed_values import PrintedValue, of_record, replaced_codes, sealed_as_replaced
+from tally.records.sealed.still_to_type import still_to_type
+from tally.records.sealed.unsealed import passed_over
 from tally.records.store import ENTRIES, FILE, REPLACED, parse_record, read_record
 from tally.records.typed_since import open_at_the_desk
 from tally.records.unpacked import without_originals
-from tally.records.unsealed import passed_over
-from tally.records.verify import Verification, verify
+from tally.records.verifying.verify import Verification, verify
 from tally.records.vote_chain import OUT, seen_from
-from tally.records.warned import parts_counted, taken_on_trust, warnings_of
 
 _OTHER_ENCODING = "T313"  # how Excel saves a list in China; the names that were read stand on every paper
 

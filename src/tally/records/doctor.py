@@ -25,7 +25,7 @@ from tally.folder.roster import ROSTER
 from tally.records import journal
 from tally.records.atomic import SEAL
 from tally.records.noted_count import hashes
-from tally.records.saved_again import changed_since
+from tally.records.resaved.saved_again import changed_since
 from tally.records.store import FILE, read_record
 from tally.rules.candidate_surplus import contest_surplus, surplus_is_required
 from tally.rules.rulebook import rule_book

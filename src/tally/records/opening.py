@@ -13,7 +13,7 @@ from tally.domain.check_code import check_code
 from tally.domain.election import Attendance, Contest, Election
 from tally.domain.outcome import Outcome, Status
 from tally.domain.problem import Severity
-from tally.records.paper_remarks import paper_remarks
+from tally.records.printed.paper_remarks import paper_remarks
 from tally.records.record import make_record
 from tally.rules.adopted_method import method_settings
 from tally.rules.book import RuleBook

@@ -20,7 +20,7 @@ from tally.domain.text_file import script_as_written
 from tally.records import journal, originals, understood
 from tally.records.atomic import alone_in, refuse_sealed, write_together
 from tally.records.noted_count import announced, counted
-from tally.records.paper_index import papers_of_a_count
+from tally.records.printed.paper_index import papers_of_a_count
 from tally.records.store import FILE, REPLACED, read_record
 from tally.records.unfinished_settings import void_by_rows
 from tally.records.vote_chain import outdated_problems, votes_left_behind

@@ -16,7 +16,7 @@ from tally.domain.election import Contest, Election, Method
 from tally.domain.frozen import frozen
 from tally.domain.legend import FAMILIES
 from tally.names.normalise import normalise
-from tally.records.differences import Difference, differences
+from tally.records.comparing.differences import Difference, differences
 from tally.records.published import recount
 from tally.rules.meeting import majority
 from tally.rules.rulebook import rule_book

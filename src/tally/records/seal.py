@@ -28,9 +28,9 @@ from tally.domain.text_file import json_as_written
 from tally.records import journal
 from tally.records.atomic import SEAL, alone_in, write_atomically
 from tally.records.left_by_programs import is_left_by_a_program
-from tally.records.paper_index import papers_before, papers_of_a_count
+from tally.records.printed.paper_index import papers_before, papers_of_a_count
 from tally.records.publish import PROOF, RECOUNT
-from tally.records.saved_again import rows_shown, shown_digest
+from tally.records.resaved.saved_again import rows_shown, shown_digest
 from tally.records.store import ENTRIES, FILE, REPLACED, SCANS, read_record
 from tally.sheets.shown.appearance import appearance
 

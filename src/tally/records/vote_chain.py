@@ -16,7 +16,7 @@ from tally.domain.message import say
 from tally.domain.outcome import Status
 from tally.domain.problem import Problem, Problems, error, warning
 from tally.records import journal
-from tally.records.paper_index import papers_of_a_count
+from tally.records.printed.paper_index import papers_of_a_count
 from tally.records.store import FILE, parse_record
 
 OUT = "out"

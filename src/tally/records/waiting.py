@@ -24,10 +24,10 @@ from tally.domain.problem import Problems, error, refuse
 from tally.domain.ruling import Ruling
 from tally.records.as_recorded import as_collected
 from tally.records.atomic import SEAL
-from tally.records.later_votes import counted_again_alike
+from tally.records.sealed.later_votes import counted_again_alike
 from tally.records.store import FILE, leads_out, read_record
 from tally.records.understood import single_ballots
-from tally.records.verify import ballot_files, input_problems, inputs_of, located
+from tally.records.verifying.verify import ballot_files, input_problems, inputs_of, located
 
 UNDECIDED = "T830"  # a box of a scan that waits for a person: here it is listed, not refused
 

@@ -21,7 +21,7 @@ from tally.records.beside.unused_ballots import MOST_FILES, as_counted, piles_of
 from tally.records.beside.workbooks import MOST_BYTES
 from tally.records.journal import sha256
 from tally.records.lying_about import TEXTS, put_by_people, rooms, unread_texts
-from tally.records.paper_index import known_papers
+from tally.records.printed.paper_index import known_papers
 from tally.records.store import FILE, as_typed, leads_out
 from tally.records.vote_chain import OUT, seen_from
 from tally.sheets.paths import SheetPath

@@ -29,7 +29,7 @@ from tally.records.beside.only_saved import is_as_compared
 from tally.records.beside.unused_ballots import MOST_BESIDE, NO_BALLOTS
 from tally.records.beside.workbooks import MOST_BYTES
 from tally.records.lying_about import rooms
-from tally.records.saved_again import changed_since, shown_digest
+from tally.records.resaved.saved_again import changed_since, shown_digest
 from tally.records.seal import read_manifest
 from tally.records.store import ENTRIES, FILE
 from tally.records.vote_chain import OUT, seen_from

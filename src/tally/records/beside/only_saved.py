@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 from tally.records.compared_files import laid_out
-from tally.records.saved_again import shown_digest
+from tally.records.resaved.saved_again import shown_digest
 from tally.sheets.shown.appearance import appearance, new_in
 
 

@@ -22,7 +22,7 @@ from tally.records.beside.other_candidates import is_against, short_lines
 from tally.records.beside.other_results import Record
 from tally.records.beside.workbooks import MOST_BYTES, left_with_the_congress
 from tally.records.lying_about import TEXTS, misnamed_workbooks, put_by_people, rooms
-from tally.records.paper_index import is_a_paper
+from tally.records.printed.paper_index import is_a_paper
 from tally.records.vote_chain import seen_from
 from tally.sheets.formats.xlsx import Spreadsheet
 from tally.sheets.workbook import open_workbook

@@ -16,8 +16,8 @@ from tally.counting.positions import sorted_by_a_program
 from tally.domain.election import Contest, Election
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, info, warning
-from tally.records.paper_index import said_before, statements
-from tally.records.printed_order import last_order, orders_printed
+from tally.records.printed.paper_index import said_before, statements
+from tally.records.printed.printed_order import last_order, orders_printed
 from tally.records.questions.at_stake import Votes, concerned, votes_of
 from tally.records.vote_chain import OUT
 
@@ -177,7 +177,7 @@ def other_settings(printed: Printed, record: Mapping[str, Any]) -> Iterator[Prob
     now = statements(record, "D4", None) if printed else {}
     for paper, said in printed.items():
         if changed := tuple(key for key in now if said.get(key) not in (None, now[key])):
-            from tally.records.plain_words import setting_words
+            from tally.records.comparing.plain_words import setting_words
 
             offices = {one["id"]: one["office"] for one in record["contests"]}
             named = tuple(

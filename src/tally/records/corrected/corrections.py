@@ -12,15 +12,21 @@ from tally.domain.kinds import Kind
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems
 from tally.records.atomic import SEAL
-from tally.records.ballot_changes import ContestChanges, ballot_changes, files_changed, files_in_words, files_saved
-from tally.records.differences import differences
-from tally.records.plain_words import place_in_words, place_words, ruling_words, value_words
-from tally.records.relisted import are_alike, under_present_ids, winners_respelt
+from tally.records.comparing.differences import differences
+from tally.records.comparing.plain_words import place_in_words, place_words, ruling_words, value_words
+from tally.records.corrected.ballot_changes import (
+    ContestChanges,
+    ballot_changes,
+    files_changed,
+    files_in_words,
+    files_saved,
+)
+from tally.records.corrected.relisted import are_alike, under_present_ids, winners_respelt
+from tally.records.corrected.warned import looking_otherwise
 from tally.records.seal import sealed_records
 from tally.records.store import FILE, REPLACED, read_record
 from tally.records.succession import CODE, succession
 from tally.records.vote_chain import preliminary
-from tally.records.warned import looking_otherwise
 
 _SETTINGS = ("election", "method", "officers", "papers", "waivers")
 _GIVEN = {  # what no mark changes

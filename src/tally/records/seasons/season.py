@@ -31,17 +31,17 @@ from tally.domain.problem import Problem, Problems, Severity, error, errors_amon
 from tally.domain.regex import regex
 from tally.folder.election import FILE, read_election
 from tally.records import journal
-from tally.records.as_before import as_before, ballots_before
+from tally.records.afterwards.second_thoughts import not_counted, second_thoughts
 from tally.records.atomic import SEAL
 from tally.records.beside.other_files import not_made_use_of
 from tally.records.count_election import count_election
-from tally.records.make_up import NOBODY, MakeUp, make_up
 from tally.records.places.partial import remark_of
 from tally.records.publish import is_published, publish
 from tally.records.questions.look_first import look_first
-from tally.records.seal_check import check_seal
-from tally.records.second_thoughts import not_counted, second_thoughts
-from tally.records.sent_again import left_outside, votes_twice, which_vote
+from tally.records.sealed.seal_check import check_seal
+from tally.records.seasons.as_before import as_before, ballots_before
+from tally.records.seasons.make_up import NOBODY, MakeUp, make_up
+from tally.records.seasons.sent_again import left_outside, votes_twice, which_vote
 from tally.records.store import FILE as RECORD
 from tally.records.store import read_record
 from tally.settings.toml_file import misnamed

@@ -9,7 +9,7 @@ from unicodedata import normalize
 
 from tally.ballots.files.paths import SUFFIXES
 from tally.domain.regex import regex
-from tally.records.printed_values import PrintedValue
+from tally.records.sealed.printed_values import PrintedValue
 
 FEWEST_DIGITS = 8  # of a hash that nobody types to its end
 _MISREAD = str.maketrans("OILoil", "011011")  # letters that codes do not have

@@ -20,6 +20,8 @@ from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, place, warning
 from tally.names.normalise import name_key
+from tally.records.afterwards.said_when_made import said_when_made
+from tally.records.afterwards.short_columns import asked_as_sheets
 from tally.records.beside.barred_elsewhere import barred_elsewhere
 from tally.records.beside.notes import notes_beside
 from tally.records.beside.other_candidates import margin_in_doubt
@@ -30,13 +32,11 @@ from tally.records.beside.unread_rules import later_settings, unread_rules
 from tally.records.beside.unused_ballots import MOST_BALLOTS, MOST_FILES, other_ballots, piles_of
 from tally.records.beside.workbooks import MOST_BYTES
 from tally.records.lying_about import unread_texts
-from tally.records.paper_index import said_before
+from tally.records.printed.paper_index import said_before
 from tally.records.questions.about_the_elected import about_the_elected
 from tally.records.questions.numbered_twice import numbered_twice
 from tally.records.questions.other_readings import other_settings
 from tally.records.questions.overfull_box import overfull_boxes
-from tally.records.said_when_made import said_when_made
-from tally.records.short_columns import asked_as_sheets
 from tally.records.unfinished_settings import is_from_rows, unfinished_settings, without_effect
 from tally.records.vote_chain import OUT
 from tally.sheets.paths import SheetPath
@@ -134,7 +134,7 @@ def not_counted(
         *counted_for_another_end(election, record),
     )
     if election.previous:
-        from tally.records.after_the_count import changed_before
+        from tally.records.afterwards.after_the_count import changed_before
 
         problems += changed_before(record, election.folder)
     return problems

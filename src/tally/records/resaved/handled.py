@@ -13,8 +13,8 @@ from typing import Any
 
 from tally.domain.message import Message, say
 from tally.domain.regex import regex
-from tally.records.cells_shown import HIDDEN
-from tally.records.saved_again import SEE_ORIGINAL, SORTED, CellChange, listed
+from tally.records.resaved.cells_shown import HIDDEN
+from tally.records.resaved.saved_again import SEE_ORIGINAL, SORTED, CellChange, listed
 from tally.sheets.shown.retyped import as_a_day, as_a_value
 from tally.sheets.workbook import TABLES
 

@@ -23,22 +23,29 @@ from tally.folder.previous import named_files
 from tally.records import journal
 from tally.records.as_recorded import as_recorded
 from tally.records.atomic import SEAL
+from tally.records.comparing.differences import Difference, differences
+from tally.records.comparing.plain_words import place_words, value_words
 from tally.records.count_election import count_election
-from tally.records.differences import Difference, differences
-from tally.records.handled import is_handling, with_handling
 from tally.records.late_inputs import came_since
-from tally.records.older_records import comes_of_its_age
 from tally.records.originals import FILE as ORIGINALS
 from tally.records.originals import laid_out, lying_at, original
 from tally.records.places.partial import remark_of
-from tally.records.plain_words import place_words, value_words
 from tally.records.publish import out_folder
 from tally.records.questions.about_the_elected import about_the_elected
 from tally.records.questions.other_readings import unproven_order
-from tally.records.recorded_remarks import comparable
-from tally.records.saved_again import SEE_SIGNED, changed_since, dressed_since, listed, shown_digest, sorted_since
+from tally.records.resaved.handled import is_handling, with_handling
+from tally.records.resaved.saved_again import (
+    SEE_SIGNED,
+    changed_since,
+    dressed_since,
+    listed,
+    shown_digest,
+    sorted_since,
+)
 from tally.records.store import FILE as RECORD
 from tally.records.store import REPLACED, as_typed, changed, leads_out, parse_record
+from tally.records.verifying.older_records import comes_of_its_age
+from tally.records.verifying.recorded_remarks import comparable
 from tally.records.vote_chain import outdated_problems
 from tally.sheets.shown.appearance import but_for
 

@@ -18,13 +18,15 @@ from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems
 from tally.domain.text_file import json_as_written, script_as_written
-from tally.records import journal, originals, paper_index
+from tally.records import journal, originals
 from tally.records.atomic import SEAL
-from tally.records.ballot_changes import files_changed, files_saved
+from tally.records.corrected.ballot_changes import files_changed, files_saved
+from tally.records.corrected.same_result import counted_alike, same_figures
 from tally.records.places.place_codes import PlaceCode, place_codes
+from tally.records.printed import paper_index
 from tally.records.publish import PROOF, RECOUNT
-from tally.records.same_result import counted_alike, same_figures
-from tally.records.saved_again import SEE_SIGNED, shown_digest
+from tally.records.resaved.saved_again import SEE_SIGNED, shown_digest
+from tally.records.resaved.sorted_entries import merely_sorted
 from tally.records.seal import (
     damaged_manifest,
     elections_below,
@@ -33,7 +35,6 @@ from tally.records.seal import (
     read_manifest,
     sealed_records,
 )
-from tally.records.sorted_entries import merely_sorted
 from tally.records.store import FILE, REPLACED, read_record
 from tally.records.succession import succession
 from tally.records.understood import EXPORTS

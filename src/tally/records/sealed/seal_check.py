@@ -16,13 +16,19 @@ from tally.domain.problem import Problem, Problems, Severity, error, info, place
 from tally.domain.text_file import as_written, json_as_written, script_as_written
 from tally.records import compared_files, journal
 from tally.records.atomic import SEAL
-from tally.records.cut_short import CUT_SHORT, is_cut_short
-from tally.records.handled import is_handling, with_handling
-from tally.records.later_votes import votes_after
 from tally.records.originals import FILE as ORIGINALS
 from tally.records.originals import merely_repacked
-from tally.records.saved_again import SEE_SIGNED, cells_changed, changed_since, rules_since, shown_digest, sorted_since
-from tally.records.saved_again import listed as in_one_sentence
+from tally.records.resaved.handled import is_handling, with_handling
+from tally.records.resaved.saved_again import (
+    SEE_SIGNED,
+    cells_changed,
+    changed_since,
+    rules_since,
+    shown_digest,
+    sorted_since,
+)
+from tally.records.resaved.saved_again import listed as in_one_sentence
+from tally.records.resaved.sorted_entries import merely_sorted
 from tally.records.seal import (
     ELECTION,
     RUNS,
@@ -35,9 +41,10 @@ from tally.records.seal import (
     reopenings,
     signature_problems,
 )
-from tally.records.sorted_entries import merely_sorted
+from tally.records.sealed.cut_short import CUT_SHORT, is_cut_short
+from tally.records.sealed.later_votes import votes_after
+from tally.records.sealed.unsealed import unsealed, written_elsewhere
 from tally.records.store import ENTRIES, FILE, REPLACED, SCANS, STARTER, read_record
-from tally.records.unsealed import unsealed, written_elsewhere
 from tally.sheets.shown.appearance import but_for, in_words, misleads, new_in
 from tally.sheets.workbook import TABLES
 

@@ -8,8 +8,8 @@ from typing import Any
 
 from tally.domain.message import Message, say
 from tally.domain.ruling import ReadAs
-from tally.records.differences import ABSENT
-from tally.records.field_words import BY_PART, FIELDS, ONLY_PLACES, VALUES
+from tally.records.comparing.differences import ABSENT
+from tally.records.comparing.field_words import BY_PART, FIELDS, ONLY_PLACES, VALUES
 
 READ_AS: Mapping[str, Message] = {
     ReadAs.APPROVE: say("赞成"),

@@ -19,7 +19,7 @@ from tally.records.beside.other_results import later_results
 from tally.records.beside.superseded import superseded
 from tally.records.journal import sha256, was_asked
 from tally.records.late_inputs import UNNAMED, came_or_went
-from tally.records.saved_again import changed_since
+from tally.records.resaved.saved_again import changed_since
 from tally.records.store import REPLACED, parse_record
 from tally.records.vote_chain import OUT, seen_from
 

@@ -14,9 +14,9 @@ from typing import Any
 from tally.domain.problem import Problems
 from tally.domain.regex import regex
 from tally.records import journal
-from tally.records.ballot_changes import ballot_changes
+from tally.records.corrected.ballot_changes import ballot_changes
 from tally.records.originals import laid_out
-from tally.records.saved_again import changed_since
+from tally.records.resaved.saved_again import changed_since
 from tally.records.store import FILE, REPLACED, read_record
 from tally.records.succession import succession
 from tally.records.vote_chain import handed_on

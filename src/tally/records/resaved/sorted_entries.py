@@ -18,8 +18,8 @@ from tally.double_entry.entry import read_entry
 from tally.folder.election import FILE as ELECTION
 from tally.folder.election import read_election
 from tally.records import journal
-from tally.records.handled import SHOW_ROWS, but_hidden
-from tally.records.saved_again import SEE_SIGNED, rows_shown
+from tally.records.resaved.handled import SHOW_ROWS, but_hidden
+from tally.records.resaved.saved_again import SEE_SIGNED, rows_shown
 
 _IN_ANY_ORDER = regex("核对单|roster|名册|[签报]到|代表名单|党员名单|座[位次]|领票|分工|通讯")
 

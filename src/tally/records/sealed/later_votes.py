@@ -17,10 +17,10 @@ from tally.folder.election import read_election
 from tally.folder.previous import named_files
 from tally.records import journal
 from tally.records.atomic import SEAL
+from tally.records.corrected.same_result import counted_alike, still_followed
 from tally.records.originals import laid_out
-from tally.records.printed_values import replaced_codes
-from tally.records.same_result import counted_alike, still_followed
 from tally.records.seal import folders_below
+from tally.records.sealed.printed_values import replaced_codes
 from tally.records.store import FILE, read_record
 from tally.records.vote_chain import OUT, counted_anew, outdated_problems, seen_from
 

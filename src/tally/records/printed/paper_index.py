@@ -15,7 +15,7 @@ from pathlib import Path
 from typing import Any
 
 from tally.records.atomic import SEAL, write_atomically
-from tally.records.printed_order import orders_printed
+from tally.records.printed.printed_order import orders_printed
 
 FILE = "papers.json"
 EARLY = ("D3", "D4", "D5", "D6", "D20", "D21", "KIT")  # printed from the election folder, before there is any record

@@ -17,7 +17,7 @@ from tally.domain.regex import regex
 from tally.folder.election import FILE as ELECTION
 from tally.folder.election import read_election
 from tally.names.normalise import name_key
-from tally.records.cells_shown import rows_of
+from tally.records.resaved.cells_shown import rows_of
 from tally.records.store import FILE as RECORD
 from tally.records.store import as_typed, read_record
 from tally.sheets.markup.stored_results import can_be_checked

@@ -24,7 +24,8 @@ from tally.domain.problem import Problems
 from tally.domain.text_file import recoded
 from tally.folder.election import FILE as ELECTION
 from tally.folder.election import read_election
-from tally.records.cells_shown import (
+from tally.records.originals import original
+from tally.records.resaved.cells_shown import (
     HIDDEN,
     LOOKS,
     as_saved,
@@ -35,8 +36,7 @@ from tally.records.cells_shown import (
     values_shown,
     without_result,
 )
-from tally.records.moved_rows import stay_in_their_sums, tables, teams_kept
-from tally.records.originals import original
+from tally.records.resaved.moved_rows import stay_in_their_sums, tables, teams_kept
 from tally.records.store import FILE as RECORD
 from tally.records.store import read_record
 from tally.sheets.markup.package import BROKEN

@@ -29,12 +29,12 @@ from tally.double_entry.team_entry import other_figures
 from tally.folder.election import FILE as ELECTION
 from tally.folder.election import read_election
 from tally.records.as_recorded import as_recorded
-from tally.records.comparable import in_any_order, of_one_kind
+from tally.records.corrected.comparable import in_any_order, of_one_kind
+from tally.records.corrected.relisted import relisted, under_present_ids, winners_respelt
 from tally.records.originals import laid_out
-from tally.records.relisted import relisted, under_present_ids, winners_respelt
-from tally.records.saved_again import changed_since, dressed_since
+from tally.records.resaved.saved_again import changed_since, dressed_since
 from tally.records.store import FILE, read_record
-from tally.records.verify import inputs_of
+from tally.records.verifying.verify import inputs_of
 from tally.sheets.shown.appearance import misleads
 
 _IN_A_LINE, _ON_A_PAGE = 5, 20  # ballots

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from pathlib import PurePosixPath
 from typing import Any
 
-from tally.records.differences import Difference, is_rounding
+from tally.records.comparing.differences import Difference, is_rounding
 from tally.records.store import leads_out
 
 

@@ -1,0 +1,1 @@
+"""What is asked once a count stands, and is in no record."""

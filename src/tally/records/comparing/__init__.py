@@ -1,0 +1,1 @@
+"""How two records differ, field by field, in words that people know."""

@@ -1,0 +1,1 @@
+"""Many elections under one tree (换届季)."""

@@ -8,7 +8,7 @@ from itertools import chain, islice
 from typing import Any
 
 from tally.counting.canvass import Canvass, ContestResult
-from tally.counting.strangers import empty_columns, misspelt_candidates, not_printed
+from tally.counting.strangers import empty_columns, hardly_chosen, misspelt_candidates, not_printed
 from tally.domain.problem import Problem
 from tally.records.questions.at_stake import is_told
 from tally.records.questions.bundles import bundles
@@ -60,7 +60,7 @@ def about_the_elected(canvass: Canvass, record: Mapping[str, Any], *, trial: boo
         missed_tabs,
     ):
         problems += ask(read, tuple(problems))
-    problems += lines_again(canvass, tuple(problems))
+    problems += (*lines_again(canvass, tuple(problems)), *hardly_chosen(read))
     problems += bundles(canvass, tuple(problems), trial=trial)
     if trial:
         return [*problems, *short_on_trial(canvass), *empty_columns(canvass), *other_order_on_trial(canvass)]

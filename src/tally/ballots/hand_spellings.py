@@ -5,12 +5,13 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Iterator, Sequence
 from itertools import takewhile
+from unicodedata import normalize
 
 import numpy as np
 
 from tally.ballots.remarks import Cell
 from tally.domain.election import Contest
-from tally.domain.numerals import in_digits
+from tally.domain.numerals import in_digits, number_in_words
 from tally.domain.regex import regex
 from tally.names.normalise import name_key
 from tally.sheets.grid import Grid
@@ -19,7 +20,7 @@ STROKES = {"正": 5, "止": 4, "下": 3, "丅": 2, "丁": 2, "T": 2, "一": 1}  
 _APPROVING = "(?:赞成|同意|得)票?数?"
 _IN_WORDS = regex(
     rf"共?(?:{_APPROVING}|[○√])[:：\s]*(\d{{1,9}})[票张]?(?:[\s,，、;；/]*(?:反对|不赞成|不同意|弃权|[×xX]).*)?"
-    rf"|(\d{{1,9}})票{_APPROVING}"
+    rf"|(\d{{1,9}})(?:票{_APPROVING}|\s*[个票]?[○√](?:[\s,，、;；/]*\d+\s*个?[×xX].*)?|\s*(?:赞成|同意))"
 )
 _WITH_A_NOTE = regex(
     r"(?:共|[(（])?(\d{1,9})\s*(?:[)）]?[张票人]|(?<=\d\d)[)）])|(\d{1,3})\s*[票张]?\s*[(（][^()（）岁年]{1,12}[)）]"
@@ -27,6 +28,7 @@ _WITH_A_NOTE = regex(
 _WORKED = regex(
     r"(\d{1,3})(?:\s*[/／]\s*\d{1,3}){2}|([0-9]{1,6}(?:\s*[+＋]\s*[0-9]{1,6})+)(?:\s*[=＝]\s*(\d{1,6}))?票?"
 )
+_RANK = regex(r"(?:并列)?(?:第|(?i:no)\.?)?\s*(\d{1,3}|[一二三四五六七八九十]{1,3})\s*[名位票.]?\s*[(]?(?:并列)?[)]?")
 _LESS, _OUT_OF = regex(r"(\d{2,3})\s*[-－]\s*(\d)"), regex(r"(\d{1,3})\s*[/／]\s*(\d{2,3})")
 _MONTHS, _DAYS = 12, 31  # up to these, two numbers may be a date
 _AGAIN = regex("(复[核点查]|重[点数唱])(结果|后)?([:：]|$)")
@@ -55,8 +57,8 @@ def in_figures(text: str) -> str:
     ('52票', '51票', '51票', '1975/3/1')
     >>> in_figures("67张"), in_figures("67（55.8%）"), in_figures("45（周岁）")
     ('67票', '67票', '45（周岁）')
-    >>> [in_figures(text) for text in ("○73 ×45", "77-4", "73/120", "12-4", "12/28")]
-    ['73票', '73票', '73票', '12-4', '12/28']
+    >>> [in_figures(text) for text in ("○73 ×45", "73√ 45×", "77-4", "73/120", "12-4", "12/28")]
+    ['73票', '73票', '73票', '73票', '12-4', '12/28']
     """
     if text.isdecimal() or len(text) > _LONGEST:
         return text
@@ -74,6 +76,16 @@ def in_figures(text: str) -> str:
     if digits != text and digits.removesuffix("票").isdecimal():
         return f"{digits.removesuffix('票')}票"
     return f"{sum(STROKES.get(sign, 0) for sign in text)}票" if text and are_strokes(text) else text
+
+
+def as_rank(text: str) -> str:
+    """Return a rank as a number, any other text as it is.
+
+    >>> [as_rank(text) for text in ("第7名", "第十二", "⑦", "并列第4", "4（并列）", "No.2", "落选")]
+    ['7', '12', '7', '4', '4', '2', '落选']
+    """
+    said = _RANK.fullmatch(normalize("NFKC", text[:_NAME]))
+    return str(number_in_words(said[1]) or said[1]) if said else text
 
 
 def are_strokes(text: str) -> bool:

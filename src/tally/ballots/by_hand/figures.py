@@ -15,6 +15,7 @@ from tally.ballots.by_hand.in_lines import beside_names, under_names
 from tally.ballots.by_hand.labels import (
     LINES,
     MOST_WORDS,
+    RANKS,
     SIGNED,
     VOTES,
     WHOLE,
@@ -28,6 +29,7 @@ from tally.ballots.by_hand.respelt import respelt
 from tally.ballots.by_hand.scattered import behind_names, next_to_names
 from tally.ballots.hand_spellings import (
     UNSAID,
+    as_rank,
     by_surnames,
     called_elected,
     counted_again,
@@ -97,7 +99,8 @@ class Noted:
 
 def noted_for_each(grid: Grid, contest: Contest) -> Iterator[Noted]:
     """Yield each heading under which a sheet has something for every candidate."""
-    return (Noted(grid, *found) for found in _found(grid, contest))
+    for noted in (Noted(grid, *found) for found in _found(grid, contest)):
+        yield replace(noted, texts=[*map(as_rank, noted.texts)]) if noted.heading in RANKS else noted
 
 
 def teams_together(noted: Sequence[Noted]) -> Iterator[Noted]:

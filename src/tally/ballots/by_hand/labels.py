@@ -21,7 +21,7 @@ SUMS_UP = regex(
 )
 Found = tuple[Cell, list[str]]
 VOTES = frozenset({"得票", "得票数", "票数", "总票数"})
-RANKS = ("名次", "排名", "排序")
+RANKS = frozenset(of + rank for of in ("", "总", "得票", "票数") for rank in ("名次", "排名", "排序"))
 ABOVE = 3  # rows over the headings
 ABREAST = 8  # cells next to a name
 SIGNED = regex(r"[-+]?\d{1,6}票?")

@@ -18,9 +18,9 @@ import numpy as np
 
 from tally.ballots.by_hand.cut_off import CutOff
 from tally.ballots.by_hand.figures import Noted, noted_for_each, teams_together
-from tally.ballots.by_hand.labels import RANKS, VOTES, WITHHELD, called_sums, may_be_votes, title_of
+from tally.ballots.by_hand.labels import RANKS, VOTES, WITHHELD, are_votes, called_sums, may_be_votes, title_of
 from tally.ballots.by_hand.outcome import other_outcome
-from tally.ballots.hand_spellings import ELECTED, LOST, UNSAID
+from tally.ballots.hand_spellings import ELECTED, LOST, UNSAID, as_rank
 from tally.ballots.layouts.layout import kind_of
 from tally.ballots.notes.own_words import most_ballots
 from tally.ballots.other_team import are_other_teams, teams_named
@@ -42,6 +42,8 @@ _RATE = regex("(得票|赞成|同意)率.{0,3}")
 _FIGURE = regex(r"\d{1,9}票?")
 _CORRECTED = regex("[更修改订]正|[改应]为|复[核点查]")
 _AGAIN = regex("再次|重新|重选|复投|另行|本[次轮]|第[二2][次轮]")
+_PLACED, _OF_A_LIST = regex("(并列)?第.{1,3}名"), regex("[序号]|位次|推荐|预选|测评|考[察核]|上一?[届次轮]")
+_BROUGHT_FORWARD, _CARRIED = regex("承?[前上]一?页|结转"), regex("^[承过].页|结转")
 _SHARE = regex(r"[0-9]{1,3}(\.[0-9]{1,20})?%?")
 REMEDY = say("对照选票，看是手工数错了，还是录错了；已经裁定的，不用改")
 Team = tuple[int, str]
@@ -76,6 +78,12 @@ def is_read(grid: Grid, piles: Sequence[AnyPile]) -> bool:
     where = grid.place()
     wholes, within = (grid.file, where), f"{where} › "  # asked for every sheet and every pile
     return any(pile.name in wholes or pile.name.startswith(within) for pile in piles)
+
+
+def is_brought_forward(noted: Noted, pile: AnyPile) -> bool:
+    """Whether sums over a pile's first ballot are those of the pages before it, however like its own they are."""
+    rows = pile.rows if isinstance(pile, Batch) and _BROUGHT_FORWARD.match(noted.heading) else None
+    return rows is not None and not (rows < noted.cell[0]).any()
 
 
 def of_a_third_team(noted: Noted, pile: AnyPile) -> bool:
@@ -145,7 +153,8 @@ def against_the_whole(
     for one in noted:
         if one.kind != "approve" and len({*one.figures}) == 1 and one.grid.place() in answered:
             continue  # of all answers
-        if "小计" in one.heading and 0 < 4 * sum(one.figures) < 3 * sum(least) and is_read(one.grid, piles):
+        paged = "小计" in one.heading and 0 < 4 * sum(one.figures) < 3 * sum(least)
+        if (paged or _CARRIED.search(one.heading)) and is_read(one.grid, piles):
             continue  # of a page: see `totals`
         if len(piles) > 1 and any(
             one.figures in (approvals(pile, contest)[0], votes_against(pile, contest))
@@ -213,6 +222,7 @@ def against_a_team(noted: Sequence[Noted], pile: AnyPile, contest: Contest, pile
     least, most = approvals(pile, contest)
     valid = pile.count.valid if isinstance(pile, Tallied) else int(np.count_nonzero(~Pile(contest, pile).void))
     noted = [one for one in noted if one.kind not in WITHHELD and not of_a_third_team(one, pile)]
+    noted = [one for one in noted if not is_brought_forward(one, pile)]
     read = [
         one for one in noted if isinstance(pile, Tallied) and one.grid.place() in pile.name and one.figures == least
     ]
@@ -238,7 +248,7 @@ def against_a_team(noted: Sequence[Noted], pile: AnyPile, contest: Contest, pile
 def _of_rates(noted: Noted, ballots: int) -> list[int]:
     """Return the votes among so many ballots that give these rates; none where no whole numbers do, as when the rates
     are of all teams together."""
-    if not (ballots and _RATE.fullmatch(noted.heading) and all(map(_SHARE.fullmatch, noted.texts))):
+    if not (ballots and _are_rates(noted.heading, noted.texts)):
         return []
     rates = [Decimal(text.removesuffix("%")) for text in noted.texts]
     whole = 100 if max(rates) > 1 or "%" in noted.texts[0] else 1
@@ -246,6 +256,12 @@ def _of_rates(noted: Noted, ballots: int) -> list[int]:
     votes = [round(rate * ballots / whole) for rate in rates]
     fit = (2 * abs(rate * ballots - got * whole) <= step * ballots for rate, got in zip(rates, votes, strict=True))
     return votes if all(fit) else []
+
+
+def _are_rates(heading: str, texts: Sequence[str]) -> bool:
+    """Whether figures are shares of approvals: by their heading, or because votes and totals are given in per cent."""
+    in_per_cent = are_votes(heading) and all(text.endswith("%") for text in texts)
+    return bool(in_per_cent or _RATE.fullmatch(heading)) and all(map(_SHARE.fullmatch, texts))
 
 
 def _of_some(texts: Sequence[str], typed: Sequence[int]) -> list[int]:
@@ -259,6 +275,8 @@ def _against(heading: str, texts: Sequence[str], bounds: Bounds, cut_off: CutOff
     or all in another order."""
     contest, election = cut_off.contest, cut_off.election
     names, (least, most) = [who.name for who in contest.candidates], bounds
+    if all(map(_PLACED.fullmatch, texts)) and not _OF_A_LIST.search(heading):
+        heading, texts = "名次", [*map(as_rank, texts)]
     if _CORRECTED.search(heading) and "" in texts and all(map(_FIGURE.fullmatch, filter(None, texts))):
         texts = [f"{text.removesuffix('票')}票" if text else UNSAID for text in texts]
     if UNSAID in texts:  # far fewer votes than were typed are a team's
@@ -271,7 +289,7 @@ def _against(heading: str, texts: Sequence[str], bounds: Bounds, cut_off: CutOff
             return None
         return _against("得票", [*map(str, said)], bounds, cut_off) or _of_the_first(texts, bounds, contest)
     noted = [int(text.removesuffix("票")) for text in texts if _FIGURE.fullmatch(text)]
-    if _RATE.fullmatch(heading) and all(map(_SHARE.fullmatch, texts)):
+    if _are_rates(heading, texts):
         return _other_order([Decimal(text.removesuffix("%")) for text in texts], bounds, names)
     if len(noted) < len(texts):
         called = _as_called(texts, contest.seats) if kind_of(heading) == "remark" else texts

@@ -15,7 +15,14 @@ import numpy.typing as npt
 from tally.ballots.by_hand.cut_off import CutOff
 from tally.ballots.by_hand.figures import Noted
 from tally.ballots.by_hand.labels import VOTES, WITHHELD, is_other_list
-from tally.ballots.by_hand.results import all_approvals, by_contest, is_read, of_a_third_team, teams_among
+from tally.ballots.by_hand.results import (
+    all_approvals,
+    by_contest,
+    is_brought_forward,
+    is_read,
+    of_a_third_team,
+    teams_among,
+)
 from tally.ballots.foot import is_called_total
 from tally.ballots.other_team import not_added, not_counted, teams_named
 from tally.ballots.remarks import Pile
@@ -30,7 +37,7 @@ from tally.sheets.annotations import is_total
 from tally.sheets.grid import Grid
 
 Figures = npt.NDArray[np.int64]
-_OF_A_PART = regex("小计|累计|页")
+_OF_A_PART = regex("小计|累计|页|结转")
 _MIXED = 0x9E3779B97F4A7C15  # its powers make one number of a ballot's marks, so that sums of ballots can be looked up
 
 
@@ -143,6 +150,8 @@ def _may_be(said: Sequence[int], count: Count, kind: str) -> bool:
 
 def _accounts_for(batch: Batch, contest: Contest, noted: Noted, *, part: bool) -> bool:
     """Whether totals are near some sums of a pile or of a team in it; those of a `part` may be any stretch's."""
+    if is_brought_forward(noted, batch):
+        return False
     said = np.array(noted.figures, dtype=np.int64)
     teams = [team for team in teams_among([batch]).values() if isinstance(team, Batch) and part]
     for marks in (marks for pile in (batch, *teams) for marks in _added_up(pile, contest)):

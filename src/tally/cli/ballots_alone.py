@@ -108,7 +108,10 @@ def ballots_alone(
     parts = ballots_seen(seen)
     if problems or not parts:
         problems += errors_among(problem for file in seen for problem in file.all_problems)
-        raise Problems([*(before if seats is None else ()), *problems] or [_no_ballots(line)])
+        raise Problems(
+            [*(before if seats is None else ()), *problems]
+            or [_no_ballots(line, [sheet.figures for file in seen for sheet in file.sheets])]
+        )
     usual = {body.office: body.id for body in BODIES}
     contests = tuple(replace(one, id=usual.pop(one.office, one.id)) for one in contests_seen(parts))
     refuse(one for part in parts for one in part.problems if one.code == "T332")  # its ballots were counted amiss
@@ -169,8 +172,16 @@ def _question(contest: ContestSeen) -> Message:
     return say("{office}（候选人{count}名）应选几名？", office=contest.office, count=len(contest.candidates))
 
 
-def _no_ballots(line: Line) -> Problem:
-    found = say("没有认出选票，写不出选举文件的草稿")
+def _no_ballots(line: Line, figures: Sequence[str]) -> Problem:
+    """Refuse files without ballots; `figures` has for each sheet the cell where names stand with numbers, if any."""
+    if where := next(filter(None, figures), ""):
+        found = say("这张表像是各人的票数：不是逐张选票，也认不出计票单的“赞成”“不赞成”两列，无法核对")
+        remedy = say(
+            "只有各人票数的，改成一人一行（姓名横排的：复制，选择性粘贴，转置），表头写 姓名、赞成、不赞成、弃权，"
+            "再写明领回、有效、无效几张；没有数过不赞成、弃权的，照选票补数，或逐张录入"
+        )
+        return error("T353", where, found, remedy)
+    found = say("没有认出选票")
     remedy = say(
         "逐张录入的，第一行写“票号”和各候选人的姓名，下面一票一行；只有"
         "各人票数的，表头写 姓名、赞成、不赞成、弃权，再写明领回、有效、无效几张"

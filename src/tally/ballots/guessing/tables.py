@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from itertools import pairwise
+from itertools import pairwise, product
 
 import numpy as np
 
+from tally.ballots.guessing.people import is_a_name
 from tally.ballots.headings import COUNTING, folded
 from tally.ballots.layouts.arranging import cut
 from tally.ballots.layouts.layout import WITHIN, kind_of
@@ -16,6 +17,7 @@ from tally.sheets.annotations import is_result
 from tally.sheets.grid import Grid
 
 _MOST = 8  # tables
+_NEAR = 12  # rows and columns from the corner
 
 
 @frozen
@@ -66,6 +68,19 @@ def has_votes_down(grid: Grid) -> bool:
         titled = np.count_nonzero(grid.codes[:, :row], axis=0).max(initial=0) <= 2  # else ballots stand above it
         return bool(titled) and kinds in (["person", "approve"], ["person", "approve", "remark"])
     return False
+
+
+def first_of_figures(grid: Grid) -> tuple[int, int] | None:
+    """Return the cell of the first of three names, down or across, each with a number of votes behind or below it."""
+
+    def with_votes(row: int, column: int, down: int, across: int) -> bool:
+        cells = [(row + step * down, column + step * across) for step in range(3)]
+        figures = [grid.text(row + across, column + down).strip().removesuffix("票") for row, column in cells]
+        named = all(is_a_name(grid.text(*cell)) for cell in cells)
+        return named and all(map(str.isdecimal, figures)) and max(map(len, figures)) in (2, 3)
+
+    cells = product(range(min(grid.rows, _NEAR)), range(min(grid.columns, _NEAR)))
+    return next((cell for cell in cells if with_votes(*cell, 1, 0) or with_votes(*cell, 0, 1)), None)
 
 
 def votes_to_the_right(grid: Grid) -> range:

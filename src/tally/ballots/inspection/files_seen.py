@@ -22,6 +22,8 @@ from tally.ballots.exports.profiled import recognised
 from tally.ballots.exports.ranked import PROFILE, people_of_ranks
 from tally.ballots.files.paths import find_ballot_files
 from tally.ballots.guessing.contests import guess_contests, seats_said
+from tally.ballots.guessing.people import may_be_person
+from tally.ballots.guessing.tables import first_of_figures
 from tally.ballots.headings import COVER, read_headings
 from tally.ballots.layouts.arranging import within
 from tally.ballots.layouts.layout import ABSTAIN, Part, Setting, is_of
@@ -80,7 +82,8 @@ class PartSeen:
 
 @frozen
 class SheetSeen:
-    """One sheet: how far its contents reach, whether users see it, and the ballots in it."""
+    """One sheet: how far its contents reach, whether users see it, and the ballots in it. Without any, `figures`
+    is where people stand with numbers that may be their votes."""
 
     name: str
     rows: int
@@ -90,6 +93,7 @@ class SheetSeen:
     hidden: int
     parts: tuple[PartSeen, ...] = ()
     problems: tuple[Problem, ...] = ()
+    figures: str = ""
 
 
 @frozen
@@ -203,7 +207,9 @@ def _sheet(grid: Grid, name: str, where: str, election: Election | None, beside:
     except Problems as found:
         problems = found.problems
     hidden = len(grid.hidden_rows) + len(grid.hidden_columns)
-    return SheetSeen(name, grid.rows, grid.columns, grid.visible, grid.formulas, hidden, tuple(parts), problems)
+    cell = None if parts or of_others else first_of_figures(grid)
+    sheet = SheetSeen(name, grid.rows, grid.columns, grid.visible, grid.formulas, hidden, tuple(parts), problems)
+    return replace(sheet, figures=grid.place(*cell)) if cell else sheet
 
 
 def _parts(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Part]:
@@ -229,7 +235,7 @@ def _guessed(seen: PartSeen, part: Part, sheet: Grid, seats: int | None) -> Part
 def _perhaps_unopposed(problem: Problem, sheet: Grid, *, turned: bool) -> Problem:
     """Give the way out for a heading with nothing under it: a rare name that nobody crossed out looks like any word."""
     row, column = (addressed(problem.place) if problem.code == "T331" else None) or (0, None)
-    if column is None or sheet.origin is not None or not sheet.text(row, column):
+    if column is None or sheet.origin is not None or not may_be_person(sheet.text(row, column)):
         return problem
     if (sheet.codes[column + 1 :, row] if turned else sheet.codes[column, row + 1 :]).any():
         return problem

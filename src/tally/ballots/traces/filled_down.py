@@ -192,4 +192,11 @@ def told_of_filling(grid: Grid, headings: Headings, rows: Sequence[int], marks: 
             end=end,
             count=count,
         )
+        if [grid.place(first, at) for at in headings.candidates].count(where) > 1:  # names, written out in one cell
+            said = say(
+                "从这一格到{end}一连{count}张票，{name}的情况都一样，不像巧合：可能是漏录了，或姓名写成了两样",
+                end=end,
+                count=count,
+                name=grid.text(headings.row, column),
+            )
     return [warning("T883", where, said, say("对照这几张选票；录错的改正，没有错的不用改"))]

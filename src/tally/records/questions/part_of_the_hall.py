@@ -95,7 +95,7 @@ def _uneven_numbers(piles: Sequence[Pile]) -> Message | None:
     texts = sorted({text for pile in piles for text in pile.numbers.texts}, key=_by_team)
     if whole[-1:] == [len(whole)] or not (whole or texts):
         return None
-    ranges = in_short([*map(str, whole)] or texts, _SHOWN)
+    ranges = in_short([*texts, *map(str, whole)], _SHOWN)
     return say("票号{numbers}", numbers=ranges) if "—" in ranges else None
 
 

@@ -57,7 +57,17 @@ def blank_form(
     placed = tuple(replace(cell, box=boxes.get(cell, "")) for cell in cells)
     form = with_words(BallotForm(contest.id, placed, next(iter(codes), "")), page.picture)
     said += _unread_names(form, own, contest, file.name) if names is None else ()
-    return form, (*said, *_other_seats(file, contest))
+    printed = {column for column, _ in _places(rest, signs[0][0], len(rest), len(signs[0])) if SIGN not in column}
+    return form, (*said, *_other_seats(file, contest), *_more_places(len(printed), contest, file.name))
+
+
+def _more_places(printed: int, contest: Contest, shown: str) -> Iterator[Problem]:
+    if printed > contest.writein_boxes:
+        found = say(
+            "空白选票上像是有{printed}个另选他人栏，只读设置里的{boxes}个", printed=printed, boxes=contest.writein_boxes
+        )
+        remedy = say("都是另选他人栏的，写 writein_boxes = {printed}，用 --replace 再读", printed=printed)
+        yield warning("T831", shown, found, remedy)
 
 
 def _other_seats(file: Path, contest: Contest) -> Iterator[Problem]:

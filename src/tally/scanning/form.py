@@ -6,6 +6,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
+from tally.ballots.headings import SIGN
 from tally.domain.frozen import frozen
 from tally.scanning.table_cells import LOOKS, brightness, find_cells
 
@@ -45,6 +46,7 @@ SIDES: Sequence[Callable[[FormCell, FormCell], tuple[float, ...]]] = (
     lambda name, box: (box.left - name.right, box.top - name.top, box.bottom - name.bottom),  # right
     lambda name, box: (box.right - name.left, box.top - name.top, box.bottom - name.bottom),  # left
 )
+_RIGHT = 2
 
 
 @frozen
@@ -88,6 +90,20 @@ class BallotForm:
             if cell.box:
                 found[cell.box] = (*found.get(cell.box, ()), cell)
         return found
+
+    @property
+    def spare(self) -> dict[FormCell, str]:
+        """The cells that fill up a row of places for other people and look like one more, each with the last place's
+        column for the name."""
+        last = {cell.top: cell for cell in self.cells if cell.box and not cell.box.isdecimal()}
+        return {
+            cell: place.box.removesuffix(SIGN)
+            for cell in self.cells
+            for place in last.values()
+            if not cell.box
+            and touches(place, cell, _RIGHT)
+            and cell.right - place.right < place.right - place.left + SAME
+        }
 
     @property
     def names(self) -> dict[FormCell, str]:

@@ -141,6 +141,7 @@ def _cut(sheet: FlatSheet, form: BallotForm, column: str) -> bytes:
     """Return a picture of the boxes of a column with what stands below or beside them: the name belongs to the sign."""
     boxes = form.boxes
     cells = [*boxes[column], *boxes.get(f"{column}{SIGN}", ()), *boxes.get(column.removesuffix(SIGN), ())]
+    cells += (cell for cell, place in form.spare.items() if place == column.removesuffix(SIGN))
     left, right = min(one.left for one in cells), max(one.right for one in cells)
     top, bottom = min(one.top for one in cells), max(one.bottom for one in cells)
     beside = [one for one in form.cells if one.printed and abs(one.top - bottom) < SAME and abs(one.left - left) < SAME]

@@ -6,9 +6,10 @@ not among the printed sentences, which programs break differently, nor under the
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import TYPE_CHECKING, Any
 
+from tally.ballots.headings import SIGN
 from tally.domain.frozen import frozen
 from tally.scanning.folds import printed_lines, without_folds
 from tally.scanning.form import BallotForm, Bare, FormCell
@@ -44,7 +45,8 @@ _FEWEST = 4  # sheets that tell what is usual
 
 @frozen
 class Stray:
-    """Ink on the name of the candidate whose `box` it is, or elsewhere on the `WHOLE` sheet."""
+    """Ink on the name of the candidate whose `box` it is, beside that place for other people, or elsewhere on the
+    `WHOLE` sheet."""
 
     box: str
     edges: Edges
@@ -97,9 +99,12 @@ def _in_tables(sheet: FlatSheet, form: BallotForm, bare: Bare) -> list[Stray]:
         # A stroke through words ties their characters together: that is taller than any of them.
         through = (one for one in _pieces((ink > _DARK) & inside, SCALE, _CORNER) if _size(one)[1] > bare.tallest)
         for edges in (*beside, *through):
-            box = _named_at(form, (edges[0] + edges[2]) / 2, (edges[1] + edges[3]) / 2)
-            if box or _is_writing(edges):
-                yield Stray(box or WHOLE, edges)
+            if box := _column_at(form.names, edges):
+                yield Stray(box, edges)
+            elif place := _column_at(form.spare, edges):
+                yield from (Stray(place, edges), Stray(place + SIGN, edges))
+            elif _is_writing(edges):
+                yield Stray(WHOLE, edges)
 
     return [*strays(without_folds(sheet.ink, printed_lines(sheet, form), _FOLD))] if any(strays(sheet.ink)) else []
 
@@ -143,7 +148,7 @@ def _free(sheet: FlatSheet, form: BallotForm, bare: Bare) -> tuple[Array, Array]
     """
     import numpy as np
 
-    names = form.names
+    names = form.names | form.spare  # no QR code stands in these
     inside, unprinted = np.zeros((2, *sheet.ink.shape), bool)
     code = sheet.at(max(cell.right for cell in form.cells) - _CODE)
     for cell, empty in zip(form.cells, bare.cells, strict=True):
@@ -200,6 +205,7 @@ def _is_writing(edges: Edges) -> bool:
     return max(_size(edges)) >= _WRITING and min(_size(edges)) > _STROKE
 
 
-def _named_at(form: BallotForm, x: float, y: float) -> str:
-    """Return the box of the candidate whose name stands at a place."""
-    return next((box for one, box in form.names.items() if one.left < x < one.right and one.top < y < one.bottom), "")
+def _column_at(cells: Mapping[FormCell, str], edges: Edges) -> str:
+    """Return the column of that one of some cells in which ink has its middle."""
+    x, y = (edges[0] + edges[2]) / 2, (edges[1] + edges[3]) / 2
+    return next((box for one, box in cells.items() if one.left < x < one.right and one.top < y < one.bottom), "")

@@ -10,8 +10,8 @@ import openpyxl
 import pytest
 from PIL import Image, ImageDraw
 
-from building import a_folder
-from drawn_ballots import MM, blank_ballots
+from building import a_folder, edit_settings
+from drawn_ballots import MM, Blank, blank_ballots
 from hands import FILE
 from running import tally
 from tally.folder.election import read_election
@@ -67,3 +67,63 @@ def test_a_sign_is_plain_only_under_the_heading_that_it_means(legend: str, read:
     page.save(town / "page.jpg")
     assert tally("scan", "page.jpg", cwd=town).status == 3
     assert [cell.value for cell in openpyxl.load_workbook(town / "scan" / "ballots.xlsx")["党委委员"][2][2:4]] == read
+
+
+def a_town_of_five(tmp_path: Path) -> tuple[Path, Blank]:
+    """Four stand for three seats, so the row of three places for other people has a cell to spare."""
+    town = a_folder(tmp_path / "town", present=5)
+    edit_settings(town, ("writein_boxes = 1", "writein_boxes = 3"))
+    return town, blank_ballots(read_election(town / "election.toml"))[0]
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("writers", [0, 1, 4])
+def test_a_name_beside_the_last_place_for_other_people(writers: int, tmp_path: Path) -> None:
+    """Most sheets may have it there: it did not come with the paper for that."""
+    town, blank = a_town_of_five(tmp_path)
+    *_, spare = blank.form.cells
+    for at in range(5):
+        page = blank.page.convert("L")
+        x, y = blank.origin[0] + (spare.left + 4 + 2 * at) * MM, blank.origin[1] + (spare.top + 3) * MM
+        strokes = [(x + step * 1.5 * MM, y + step % 2 * (5 + at) * MM) for step in range(9 * (at < writers))]
+        ImageDraw.Draw(page).line(strokes, fill=30, width=4)
+        page.save(town / f"{at}.jpg")
+    tally("scan", *(f"{at}.jpg" for at in range(5)), cwd=town)
+    asked = [row[1:3] for row in openpyxl.load_workbook(town / "scan" / "ballots.xlsx")["裁定"].values if row[0]]
+    assert asked[1:] == [(at + 1, f"另选他人3{what}") for at in range(writers) for what in ("", "符号")]
+
+
+@pytest.mark.long
+def test_a_ballot_has_no_more_empty_cells_than_boxes(tmp_path: Path) -> None:
+    _, blank = a_town_of_five(tmp_path)
+    assert all(cell.box or cell.printed for cell in blank.form.cells)
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(("boxes", "said"), [(3, False), (2, True)])
+def test_an_own_ballot_with_more_places_than_the_settings(boxes: int, said: bool, tmp_path: Path) -> None:
+    town, blank = a_town_of_five(tmp_path)
+    blank.page.convert("L").save(town / "blank.png")
+    edit_settings(town, ("writein_boxes = 3", f"writein_boxes = {boxes}"))
+    assert ("writein_boxes = 3" in tally("scan", "blank.png", "--blank", "blank.png", cwd=town).err) == said
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(("answer", "asked"), [("", True), ("two", False), ("one", False)])
+def test_a_sheet_scanned_twice_is_asked_about_until_somebody_answers(answer: str, asked: bool, tmp_path: Path) -> None:
+    town, blank = a_town_of_five(tmp_path)
+    for at, seed in enumerate((1, 2, 1, 3, 4)):
+        page, random = blank.page.convert("L"), np.random.default_rng(seed)
+        for (box,) in map(blank.form.boxes.get, "123"):
+            x, y = (box.left + random.uniform(5, 12)) * MM, (box.top + random.uniform(5, 7)) * MM
+            ImageDraw.Draw(page).circle((blank.origin[0] + x, blank.origin[1] + y), 3 * MM, outline=40, width=4)
+        page.rotate(180 * (at == 2)).save(town / f"{at}.jpg")
+    assert tally("scan", *(f"{at}.jpg" for at in range(5)), cwd=town).status == 3
+    book = openpyxl.load_workbook(town / "scan" / "ballots.xlsx")
+    if answer == "two":
+        book["页"]["G2"] = book["页"]["G4"] = None
+    if answer == "one":
+        book["党委委员"]["B4"] = 6  # the sheet that was left out, typed in its place
+    book.save(town / "scan" / "ballots.xlsx")
+    run = tally("count", "scan/ballots.xlsx", cwd=town)
+    assert (run.status, "票号1、3的笔迹几乎一样" in run.err) == (0, asked)

@@ -59,7 +59,7 @@ def command(
 
     看图认定以后计票：tally count scan/ballots.xlsx
 
-    退出状态：0 全部读出，张数相符；3 已写出，但有要人看的（格子、搁置的页、张数不符）；1 没有一页能读。
+    退出状态：0 全部读出，张数相符；3 已写出，但有要人看的（格子、搁置的或像是扫了两次的页、张数不符）；1 没有一页能读。
     """
     if add and replace:
         raise MisuseError(say("--add 和 --replace 只用一个"), "--add")

@@ -30,6 +30,7 @@ from tally.counting.pieces import PieceCount, PileCount, count_piece, joined
 from tally.counting.pile_checks import each_ballot_once, incomplete, nothing_typed
 from tally.counting.rulings import apply_rulings, is_ruled
 from tally.counting.shared_numbers import traced_to_the_form
+from tally.counting.twice.scanned_twice import scanned_twice
 from tally.counting.unchanged import Unchanged, elsewhere_problems, seen_elsewhere
 from tally.counting.whole_hall import against_the_hall, more_present_on_covers, of_the_whole_hall
 from tally.domain.count import AnyPile
@@ -170,6 +171,7 @@ def read_piles(
     }
     piles = {contest_id: _joined(pieces, numbers=scope is Scope.PLACE) for contest_id, pieces in found.items()}
     problems += each_ballot_once(election, found, piles, numbered=not entry)
+    problems += scanned_twice(election, sheets, piles)
     senders = [column for _, count in parts for column in count.senders]
     problems += (*sent_twice(senders), *without_a_vote(senders, election.roster))
     if paths and scope is Scope.ELECTION:

@@ -10,6 +10,7 @@ from statistics import median
 from typing import Any
 
 from tally.counting.engine import chosen
+from tally.counting.twice.scanned_twice import ONE_OR_TWO
 from tally.domain.command_line import argument
 from tally.domain.election import Election
 from tally.domain.frozen import frozen
@@ -62,7 +63,13 @@ class ScanResult:
     @property
     def waiting(self) -> bool:
         """Whether people must act before the count."""
-        return bool(self.open_boxes or self.stack.of(PageKind.ASIDE) or errors_among(self.problems) or self.numbers_off)
+        pages = self.stack.of(PageKind.ASIDE) or self.doubled
+        return bool(self.open_boxes or pages or errors_among(self.problems) or self.numbers_off)
+
+    @property
+    def doubled(self) -> bool:
+        """Whether some sheet may have been scanned twice."""
+        return any(ballot.same for ballots in self.stack.ballots.values() for ballot in ballots)
 
     @property
     def numbers_off(self) -> list[tuple[str, int, int]]:
@@ -93,6 +100,10 @@ class ScanResult:
             yield say("上次扫描的录入表和裁定留在 {path}", path=self.replaced)
         if self.open_boxes:
             yield say("有{count}处要人看图认定：“裁定”表，或 tally desk", count=self.open_boxes)
+        elif self.doubled:
+            yield say(
+                "先对照原票，看笔迹相同的几页是不是同一张；然后计票：tally count {path}", path=argument(self.workbook)
+            )
         else:
             yield say("没有要人认定的格子。计票：tally count {path}", path=argument(self.workbook))
 
@@ -248,5 +259,4 @@ def _twice(stack: Stack, translate: Translate) -> Iterator[Problem]:
                 named.update(ballot.same)
                 others = tuple(page.name for page in ballot.same)
                 found = say("笔迹与{pages}几乎一样，可能是同一张票扫了两次", pages=others)
-                remedy = say("对照原票；确是扫了两次的，在录入表里删去一行")
-                yield warning("T834", ballot.read.page.name.render(translate), found, remedy)
+                yield warning("T834", ballot.read.page.name.render(translate), found, ONE_OR_TWO)

@@ -16,6 +16,7 @@ from tally.ballots.headings import SIGN, WRITE_IN
 from tally.ballots.remarks import BLANK_BALLOT
 from tally.ballots.rulings.rulings_file import PICTURE, UNSURE
 from tally.ballots.rulings.rulings_file import SHEET as RULINGS
+from tally.counting.twice.scanned_twice import FILE, OFFICE, PAGE, SAME_STROKES
 from tally.documents.entry_workbook import open_entry
 from tally.documents.workbooks import fit, keep_text, workbook_bytes
 from tally.domain.election import Contest, Election
@@ -31,7 +32,7 @@ if TYPE_CHECKING:
 ILLEGIBLE = "无法辨认"
 RULED_BY = "监票人"
 WRITTEN_ON = "格子以外有笔迹，看图认定"
-PAGE_HEADINGS = ("文件", "页", "选票类别", NUMBER_HEADING, "情况", "怎么办", "笔迹相同的页", "文件指纹", PICTURE)
+PAGE_HEADINGS = (FILE, PAGE, OFFICE, NUMBER_HEADING, "情况", "怎么办", SAME_STROKES, "文件指纹", PICTURE)
 _BOX_HIGH, _PAGE_HIGH, _WIDE = 62, 150, 160  # points a picture is high in its row, and pixels wide at most
 _PICTURE_WIDTH = 24
 Lines = tuple[tuple[str, ...], ...]

@@ -124,7 +124,7 @@ def standing(desk: Desk, contest: Contest) -> list[TypedBallot]:
 
 def _foreign() -> Problem:
     found = say("选举目录里已有一份 {file}，不是计票台写的，没有动它", file=BALLOTS)
-    return error("T847", BALLOTS, found, say("要用它计票的，用 tally count；不用的，给它另起一个名称，再按“计票”"))
+    return error("T847", BALLOTS, found, say("要用它计票的，按“照这份文件计票”；不用的，给它另起一个名称，再按“计票”"))
 
 
 def _too_few_boxes(desk: Desk, contest: Contest) -> Iterator[Problem]:

@@ -18,7 +18,9 @@ from tally.desk.entry_log import NumberTakenError
 from tally.desk.entry_pages import EntryPages
 from tally.desk.outdated import count_again
 from tally.desk.renumbering import renumber
+from tally.desk.scanned import scan_left_out, scanned_ballots
 from tally.desk.shift import stories
+from tally.desk.spellings import with_its_ballots
 from tally.desk.wire import as_sent
 from tally.documents.context import view
 from tally.documents.screen import rulings_followed, to_check
@@ -139,8 +141,11 @@ class CountPages:
         typed = (standing(self.desk, contest) for contest in election.contests)
         if is_foreign(self.desk.folder) and answers.get("name") and any(typed):
             self._move_away(answers["name"].strip())
-        paths = write_ballots(self.desk, election)
-        canvass, record = count_election(election, paths)
+        paths = [str(self.desk.folder / BALLOTS)] if "theirs" in answers else write_ballots(self.desk, election)
+        try:
+            canvass, record = count_election(election, paths)
+        except Problems as refused:
+            raise Problems([*refused.problems, *scan_left_out(self.desk, election)]) from None
         thoughts = second_thoughts(canvass, record)
         _, told = publish(record, self.desk.folder / OUT, election, paths, typed=canvass.typed, asked=bool(thoughts))
         self.pages.changed()
@@ -160,7 +165,8 @@ class CountPages:
         *,
         needs_people: bool = False,
     ) -> Response:
-        contests = [] if record is None else record["contests"]
+        contests, foreign = [] if record is None else record["contests"], is_foreign(self.desk.folder)
+        remarks = [with_its_ballots(self.desk, one) for one in remarks]
         lines = [*to_check(record, look_first(canvass, remarks) if canvass else ())] if record else []
         unused = (
             (*not_made_use_of(canvass, remarks, record), *beside_candidates(canvass.election))
@@ -178,9 +184,15 @@ class CountPages:
             needs_people=needs_people,
             open_doubts=any(contest["doubtful"]["could_change_result"] for contest in contests),
             again=has_open_seats(record or {}),
-            foreign=is_foreign(self.desk.folder),
+            foreign=foreign,
+            theirs_alone=foreign and not self._has_ballots(),
             name=self._free_name(),
         )
+
+    def _has_ballots(self) -> bool:
+        """Whether anything was typed here or scanned."""
+        election = self.desk.election()
+        return bool(scanned_ballots(self.desk, election)) or any(standing(self.desk, one) for one in election.contests)
 
     def _free_name(self) -> str:
         names = (f"ballots-{number}.xlsx" for number in range(1, 1000))

@@ -84,10 +84,12 @@ def _count(desk: Desk, election: Election) -> Step:
         say("{office}已录{typed}", office=contest.office, typed=len(desk.typed(contest, FIRST).ballots))
         for contest in contests
     ]
+    scanned = scanned_ballots(desk, election)
+    figures = [say("扫描读票")] if scanned else figures
     if open_boxes(desk, election):
         why = say("扫描的选票上，机器没有读准的地方要由监票人看图认定")
         return Step(say("计票"), False, figures, "rulings", say("看图裁定"), why)
-    if not done and not scanned_ballots(desk, election) and not all(_is_typed(desk, contest) for contest in contests):
+    if not done and not scanned and not all(_is_typed(desk, contest) for contest in contests):
         return Step(say("计票"), done, figures, *_typing(desk, contests))
     if any(desk.differing(contest) for contest in contests if desk.is_double(contest)):
         return Step(
@@ -96,7 +98,8 @@ def _count(desk: Desk, election: Election) -> Step:
     if done and any(contest["doubtful"]["could_change_result"] for contest in record["contests"]):
         why = say("有几张存疑，认定不同，当选的人可能不同；裁定以后再计一次票")
         return Step(say("计票"), False, figures, "rulings", say("裁定存疑选票"), why)
-    return Step(say("计票"), done, figures, "count", say("计票"), say("选票录完了，按一下就出结果"))
+    why = say("按一下，核对扫描的张数，对上了就出结果") if scanned else say("选票录完了，按一下就出结果")
+    return Step(say("计票"), done, figures, "count", say("计票"), why)
 
 
 def _typing(desk: Desk, contests: Sequence[Contest]) -> tuple[str, Message, Message]:

@@ -41,6 +41,7 @@ class Question:
     is_name: bool
     cells: Sequence[str] = ()
     names: Sequence[str] = ()
+    together: bool = False  # whether all doubtful ballots of its contest could
 
     @property
     def place(self) -> tuple[str, str, str]:
@@ -95,6 +96,7 @@ def _of_ballot(contest: ContestInDoubt, ballot: Waiting, handed_on: Container[st
             reason.rule in OF_ANY_NAME,
             [SEEN.get(mark, "doubtful") for mark in marks],
             names,
+            contest.result.could_change,
         )
 
 

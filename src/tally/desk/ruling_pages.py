@@ -23,6 +23,7 @@ from tally.documents.doubtful import ContestInDoubt
 from tally.domain.legend import Legend
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems, error, errors_among
+from tally.domain.ruling import ReadAs
 from tally.records.atomic import write_atomically
 from tally.records.store import ENTRIES
 from tally.records.waiting import waiting
@@ -41,6 +42,7 @@ if TYPE_CHECKING:
 
 HANDED_ON = "chief.json"  # ballots that the scrutineers left to the chief scrutineer
 AS_SEEN, SCRUTINEERS = say("照选票认定"), say("监票人")
+_RULED = {**READINGS, ReadAs.VALID: say("有效"), ReadAs.VOID: say("无效")}
 CELLS: Mapping[str, Message] = {
     "approve": say("赞成"),
     "oppose": say("不赞成"),
@@ -76,7 +78,7 @@ class RulingPages:
         given = rulings_in(self.desk.folder)
         offices = {contest.id: contest.office for contest in election.contests}
         leads = request.url.path.startswith("/host")
-        values: dict[str, Any] = {"given": given[::-1], "offices": offices, "words": READINGS, "leads": leads}
+        values: dict[str, Any] = {"given": given[::-1], "offices": offices, "words": _RULED, "leads": leads}
         try:
             asked = self._questions(election)
         except Problems as problems:

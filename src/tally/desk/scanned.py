@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 from tally.ballots.rulings.rulings_file import SHEET, open_lines, read_rulings
 from tally.desk.desk import FIRST
 from tally.domain.election import Election
+from tally.domain.message import say
+from tally.domain.problem import Problem, warning
 from tally.domain.ruling import Ruling
 from tally.records.store import SCANS
 from tally.sheets.workbook import open_workbook
@@ -23,6 +26,14 @@ def scanned_ballots(desk: Desk, election: Election) -> Path | None:
     path = desk.folder / SCANS / BALLOTS
     typed = any(desk.typed(contest, FIRST).ballots for contest in election.contests)
     return path if path.exists() and not typed else None
+
+
+def scan_left_out(desk: Desk, election: Election) -> Iterator[Problem]:
+    """Say that a scan is not counted because something was typed (T873): people type the sheet that it lacked."""
+    if (desk.folder / SCANS / BALLOTS).exists() and not scanned_ballots(desk, election):
+        found = say("扫描的选票没有计入：计票台里录了票，就只计录入的")
+        remedy = say("只是补几张的，在录入页把它们删去（按两次 Delete），改为补扫，或用表格软件补在这份文件里")
+        yield warning("T873", f"{SCANS}/{BALLOTS}", found, remedy)
 
 
 def open_boxes(desk: Desk, election: Election) -> list[Ruling]:

@@ -88,6 +88,9 @@ ATTENDANCE: Sequence[Question] = (
 OF_A_CONTEST: Sequence[Question] = (
     Question("seats", say("应选名额"), "number"),
     Question("writein_boxes", say("“另选他人”几栏"), "number", hint=say("不填：和应选名额一样多")),
+    Question("withdrawn", say("退出的候选人"), "names", hint=say("withdrawn：投票以前退出的，几个人用顿号隔开")),
+    Question("eligible", say("可以当选的"), "names", hint=say("eligible：另选或退出的人里，经核对、决定得票算数的")),
+    Question("ineligible", say("不能当选的"), "names", hint=say("ineligible：另选或退出的人里，得票不算数的")),
 )
 BALLOTS: Sequence[Question] = (
     Question("printed", say("印了"), "number", hint=say("可以不填")),
@@ -171,8 +174,8 @@ def take(document: TOMLDocument, questions: Sequence[Question], answers: Answers
         if question.path not in answers and question.kind != "yes":
             continue
         text = answers.get(question.path, "").strip()
-        if text == SPELT_OUT:
-            continue
+        if text == SPELT_OUT or (question.kind == "names" and text == answer_of(document, question)):
+            continue  # a space would part a name of the file's, and an empty list says that nobody withdrew
         if text == answers.get(f"shown:{question.path}") != answer_of(document, question):
             continue  # left alone on this page, and changed elsewhere since it was shown
         try:

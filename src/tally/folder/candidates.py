@@ -237,7 +237,7 @@ def _same_name(candidate: Candidate, where: str, first: str) -> Problem:
         "T261",
         where,
         say("“{name}”与 {first} 重名，分不出是不是两个人", name=candidate.name, first=first),
-        say("删去重复的一行；确是两个人的，在“区分”一列各写明区别（单位、出生年月）"),
+        say("删去重复的一行；确是两个人的，在“区分”一列各写明区别（单位、出生年月），或写在姓名后面的括号里"),
     )
 
 

@@ -16,12 +16,19 @@ def other_present(
 ) -> Message | None:
     """Return that others pass with the number `noted`, which may be of those who `signed` in, or that those who are
     `more_present` could elect others."""
+    return others_pass(noted, votes, contest, election, signed=signed) or more_present(noted, votes, contest, election)
+
+
+def others_pass(
+    noted: int, votes: Sequence[int], contest: Contest, election: Election, *, signed: bool = False
+) -> Message | None:
+    """Return that others have a majority of the number `noted` than of the election's own."""
     present, cut_off = election.attendance.present, CutOff.of(election, contest)
     if present and cut_off.passing(votes, noted) != cut_off.passing(votes):
         if signed:
             return say("这里有{noted}人签到，计票按{present}名，过半数的人不同", noted=noted, present=present)
         return say("这里写实到{noted}名，计票按{present}名，过半数的人不同", noted=noted, present=present)
-    return more_present(noted, votes, contest, election)
+    return None
 
 
 def more_present(noted: int, votes: Sequence[int], contest: Contest, election: Election) -> Message | None:

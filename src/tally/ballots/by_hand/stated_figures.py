@@ -14,7 +14,13 @@ from itertools import chain, islice, takewhile
 import numpy as np
 
 from tally.ballots.by_hand.labels import title_of
-from tally.ballots.by_hand.other_present import COUNT_HEADS, are_too_many_entitled, not_by_those_entitled, other_present
+from tally.ballots.by_hand.other_present import (
+    COUNT_HEADS,
+    are_too_many_entitled,
+    not_by_those_entitled,
+    other_present,
+    others_pass,
+)
 from tally.ballots.by_hand.results import REMEDY, all_approvals, is_read, surely_void
 from tally.ballots.by_hand.signed_in import signed_in
 from tally.ballots.by_hand.void import MORE_THAN_ISSUED, RECOUNT, perhaps_void
@@ -173,9 +179,12 @@ def _of_the_whole(
         yield say("表里写着“{text}”，录入的票里有{count}张无效", text=one.text, count=first.void[0]), REMEDY
     for one in doubted("收回", [(of.ballots, of.ballots) for of in held]):
         yield say("表里写着“{text}”，要计的是{count}张", text=one.text, count=first.ballots), RECOUNT
-    if election.previous or election.preliminary:  # people come and go between votes
-        return
     present = election.attendance.present or first.ballots
+    if election.previous or election.preliminary:  # people come and go between votes, and `next` copies their number
+        for one in (one for one in doubted("实到", [(present, present)]) if one.text and one.number >= first.ballots):
+            passing = (others_pass(one.number, of.votes, of.contest, election) for of in held)
+            yield from ((found, COUNT_HEADS) for found in passing if found)
+        return
     for one in doubted("发出", [(0, max(of.contest.issued or present, of.ballots)) for of in held]):
         yield say("表里写着“{text}”，要计的是{count}张", text=one.text, count=first.ballots), RECOUNT
     fewest = min(of.ballots for of in held)

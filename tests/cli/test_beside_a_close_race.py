@@ -4,12 +4,14 @@ from __future__ import annotations
 
 import random
 import re
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
+from itertools import pairwise
+from operator import sub
 from pathlib import Path
 
 import pytest
 
-from building import a_workbook
+from building import NAMES, a_whole_folder, a_workbook, ballot_rows
 from running import Run, tally
 
 PEOPLE = ("王小满", "周谷雨", "何秋分", "陈大雪")
@@ -105,3 +107,62 @@ def test_a_name_spelt_otherwise_by_the_first_typist(tmp_path: Path) -> None:
     rows = [(at, names.replace("何秋分", "何芬") if at <= 20 else names) for at, names in enumerate(chosen, start=1)]
     said = tried(tmp_path, [("票号", "赞成的候选人"), *rows]).err
     assert ("或姓名写成了两样" in said, "重复同样的符号" in said) == (True, False)
+
+
+def pages(*ends: int) -> list[list[Sequence[object]]]:
+    """Return the pages that end with these ballots, each with its sums carried; the hall's last one with the total."""
+    found = []
+    for start, end in pairwise((0, *ends)):
+        head = [("承前页", *so_far(start))] if start else []
+        found.append([ROWS[0], *head, *ROWS[start + 1 : end + 1], ("过次页" if end < 60 else "合计", *so_far(end))])
+    return found
+
+
+def in_sheets(folder: Path, sheets: Mapping[str, Sequence[Sequence[object]]]) -> Run:
+    a_workbook(folder / "票.xlsx", sheets)
+    return tally("count", "票.xlsx", "--seats", 3, cwd=folder)
+
+
+def test_pages_are_joined_by_their_sums_in_any_order(tmp_path: Path) -> None:
+    first, second, third = pages(20, 40, 60)
+    assert codes(in_sheets(tmp_path, {"第三页": third, "第一页": first, "第二页": second})) == []
+
+
+@pytest.mark.parametrize("lost", [0, 1, 2])
+def test_any_page_that_is_lost(lost: int, tmp_path: Path) -> None:
+    sheets = {"甲乙丙"[at]: page for at, page in enumerate(pages(20, 40, 60)) if at != lost}
+    assert "没有与它接得上的一页" in in_sheets(tmp_path, sheets).err
+
+
+def test_the_last_page_of_one_sheet_is_lost(tmp_path: Path) -> None:
+    first, (_, *second) = pages(20, 40)
+    assert "A44\n    这一行写着“过次页”" in tried(tmp_path, [*first, *second]).err
+
+
+def test_a_slip_on_the_page_before(tmp_path: Path) -> None:
+    first, second = pages(40, 60)
+    at = BALLOTS.index("○○○×") + 1
+    first[at] = (at, *"○○××")
+    said = in_sheets(tmp_path, {"第1页": first[:-1], "第2页": second[:-1]}).err
+    assert f"何秋分是{so_far(40)[2]}票，到 票.xlsx › 第1页 为止录入的是{so_far(40)[2] - 1}票" in said
+
+
+@pytest.mark.parametrize(
+    ("teams", "summed", "said"), [(2, True, "还有票没有计"), (2, False, "第3组"), (3, True, ""), (3, False, "")]
+)
+def test_a_summary_with_a_team_that_was_left_out(teams: int, summed: bool, said: str, tmp_path: Path) -> None:
+    sheets = {f"{'一二三'[at]}组": [ROWS[0], *ROWS[20 * at + 1 : 20 * at + 21]] for at in range(teams)}
+    shares = [[*map(sub, so_far(end), so_far(end - 20))] for end in (20, 40, 60)]
+    summary = [("候选人", "一组", "二组", "三组", "合计"), *zip(PEOPLE, *shares, so_far(60), strict=True)]
+    run = in_sheets(tmp_path, sheets | {"汇总": [row[: 4 + summed] for row in summary]})
+    assert (said in run.err, bool(codes(run))) == (True, bool(said))
+
+
+@pytest.mark.parametrize(("present", "said"), [(12, True), (11, False)])
+def test_more_present_at_a_further_vote_than_was_copied(present: int, said: bool, tmp_path: Path) -> None:
+    a_whole_folder(tmp_path, ["○○○×"] * 4 + ["○○×○"] * 3 + ["○○××"] * 3, entitled=12)
+    tally("count", "ballots.xlsx", cwd=tmp_path)
+    tally("next", cwd=tmp_path)
+    rows = [(f"另行选举（实到{present}人）",), *ballot_rows(["○×"] * 6 + ["×○"] * 4, ("票号", *NAMES[2:]))]
+    further = a_workbook(tmp_path / "next/further/ballots.xlsx", {"党委委员": rows}).parent
+    assert (f"这里写实到{present}名，计票按10名" in tally("count", "ballots.xlsx", cwd=further).err) == said

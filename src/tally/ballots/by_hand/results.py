@@ -11,14 +11,15 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from decimal import Decimal
-from operator import eq
+from operator import eq, lt
 
 import numpy as np
 
+from tally.ballots.by_hand.carried import is_brought_forward, is_carried
 from tally.ballots.by_hand.contradictions import Bounds, against_some, against_the_ballots, are_rates, filled_up
 from tally.ballots.by_hand.cut_off import CutOff
 from tally.ballots.by_hand.figures import Noted, noted_for_each, teams_together
-from tally.ballots.by_hand.labels import WITHHELD, may_be_votes, title_of
+from tally.ballots.by_hand.labels import WITHHELD, are_votes, is_other_list, may_be_votes, title_of
 from tally.ballots.by_hand.outcome import other_outcome
 from tally.ballots.hand_spellings import ELECTED, UNSAID
 from tally.ballots.notes.own_words import most_ballots
@@ -32,10 +33,8 @@ from tally.domain.kinds import Stage
 from tally.domain.legend import Mark
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, warning
-from tally.domain.regex import regex
 from tally.sheets.grid import Grid
 
-_BROUGHT_FORWARD, _CARRIED = regex("承?[前上]一?页|结转"), regex("^[承过].页|结转")
 REMEDY = say("对照选票，看是手工数错了，还是录错了；已经裁定的，不用改")
 Team = tuple[int, str]
 
@@ -69,12 +68,6 @@ def is_read(grid: Grid, piles: Sequence[AnyPile]) -> bool:
     where = grid.place()
     wholes, within = (grid.file, where), f"{where} › "  # asked for every sheet and every pile
     return any(pile.name in wholes or pile.name.startswith(within) for pile in piles)
-
-
-def is_brought_forward(noted: Noted, pile: AnyPile) -> bool:
-    """Whether sums over a pile's first ballot are those of the pages before it, however like its own they are."""
-    rows = pile.rows if isinstance(pile, Batch) and _BROUGHT_FORWARD.match(noted.heading) else None
-    return rows is not None and not (rows < noted.cell[0]).any()
 
 
 def of_a_third_team(noted: Noted, pile: AnyPile) -> bool:
@@ -145,8 +138,11 @@ def against_the_whole(
         if one.kind != "approve" and len({*one.figures}) == 1 and one.grid.place() in answered:
             continue  # of all answers
         paged = "小计" in one.heading and 0 < 4 * sum(one.figures) < 3 * sum(least)
-        if (paged or _CARRIED.search(one.heading)) and is_read(one.grid, piles):
+        if (paged or is_carried(one)) and is_read(one.grid, piles):
             continue  # of a page: see `totals`
+        if of_more := _beyond_the_ballots(one, piles, most, contest):
+            yield of_more
+            continue
         if len(piles) > 1 and any(
             one.figures in (approvals(pile, contest)[0], votes_against(pile, contest))
             for pile in piles
@@ -165,6 +161,24 @@ def against_the_whole(
         found = found or other_outcome(one, least, most, cut_off)
         if found:
             yield warning("T857", one.place, found, REMEDY)
+
+
+def _beyond_the_ballots(
+    noted: Noted, piles: Sequence[AnyPile], votes: Sequence[int], contest: Contest
+) -> Problem | None:
+    """Warn of totals in a sheet of their own that are shared out like the `votes`, and more than all ballots can give
+    or a tenth more than they do: a team was left out."""
+    said, ballots = noted.figures, sum(pile.ballots for pile in piles)
+    if len({*said}) < 2 or not are_votes(noted.heading) or is_other_list(noted.grid) or is_read(noted.grid, piles):
+        return None
+    apart = sum(abs(one * sum(votes) - other * sum(said)) for one, other in zip(said, votes, strict=True))
+    more = max(said) > ballots or 10 * sum(said) > 11 * sum(votes)
+    if not more or 4 * apart > sum(said) * sum(votes) or any(map(lt, said, votes)):
+        return None
+    at = said.index(max(said))
+    figures = {"name": contest.candidates[at].name, "noted": said[at], "ballots": ballots, "typed": votes[at]}
+    found = say("这里{name}是{noted}票，所计的{ballots}张选票里是{typed}票；别人的也多，像是还有票没有计", **figures)
+    return warning("T857", noted.place, found, say("对照各组的计票单，查找漏掉的组或票箱，核对实到人数和收回张数"))
 
 
 def _are_its_rates(noted: Noted, pile: AnyPile, contest: Contest) -> bool:

@@ -12,13 +12,20 @@ from itertools import accumulate
 import numpy as np
 import numpy.typing as npt
 
+from tally.ballots.by_hand.carried import (
+    between_sheets,
+    closes_a_page,
+    is_brought_forward,
+    is_carried,
+    is_carried_on,
+    loose_ends,
+)
 from tally.ballots.by_hand.cut_off import CutOff
 from tally.ballots.by_hand.figures import Noted
 from tally.ballots.by_hand.labels import VOTES, WITHHELD, is_other_list
 from tally.ballots.by_hand.results import (
     all_approvals,
     by_contest,
-    is_brought_forward,
     is_read,
     of_a_third_team,
     teams_among,
@@ -95,6 +102,9 @@ def of_no_ballots(
     far greater ones are of another vote, and a `trial` has none."""
     so_far, teams = [*accumulate(pile.count for pile in piles)], teams_among(piles)
     counts = [*(pile.count for pile in piles), *so_far]
+    if ends := between_sheets(noted):  # then the sums within a sheet hold those of other sheets too
+        yield from loose_ends(ends, piles, contest)
+        noted = [one for one in noted if not is_carried(one) and not closes_a_page(one, ends, piles)]
     for one in sorted(noted, key=lambda one: -sum(one.figures)) if piles else ():
         kinds = ("approve", "oppose") if is_total(one.heading) else ("approve",)  # some type the crosses alone
         if any(_may_be(one.figures, count, kind) for count in counts for kind in kinds):
@@ -150,7 +160,7 @@ def _may_be(said: Sequence[int], count: Count, kind: str) -> bool:
 
 def _accounts_for(batch: Batch, contest: Contest, noted: Noted, *, part: bool) -> bool:
     """Whether totals are near some sums of a pile or of a team in it; those of a `part` may be any stretch's."""
-    if is_brought_forward(noted, batch):
+    if is_brought_forward(noted, batch) or is_carried_on(noted, batch):
         return False
     said = np.array(noted.figures, dtype=np.int64)
     teams = [team for team in teams_among([batch]).values() if isinstance(team, Batch) and part]

@@ -14,7 +14,7 @@
 {% endfor %}
 <date>{{ paper.date }}{{ _("（盖章）") }}</date>
 {% endmacro %}
-{% macro rest(contest, used) %}{% if contest.ballot_columns > used | length %}<td span="{{ contest.ballot_columns - used | length }}">{{ _("不填") }}</td>{% endif %}{% endmacro %}
+{% macro rest(contest, used) %}{% if contest.ballot_columns > used | length %}<td span="{{ contest.ballot_columns - used | length }}">{{ _("（空）") }}</td>{% endif %}{% endmacro %}
 {% macro three(box) %}<td box="{{ box }}"></td><td box="{{ box }}"></td><td box="{{ box }}"></td>{% endmacro %}
 {% macro code(contest, span) %}<td span="{{ span }}" code="{{ contest.ballot_code }}">{{ _("二维码每张相同，不含编号") }}</td>{% endmacro %}
 {% macro bands(contest) %}

@@ -88,9 +88,9 @@ ATTENDANCE: Sequence[Question] = (
 OF_A_CONTEST: Sequence[Question] = (
     Question("seats", say("应选名额"), "number"),
     Question("writein_boxes", say("“另选他人”几栏"), "number", hint=say("不填：和应选名额一样多")),
-    Question("withdrawn", say("退出的候选人"), "names", hint=say("withdrawn：投票以前退出的，几个人用顿号隔开")),
-    Question("eligible", say("可以当选的"), "names", hint=say("eligible：另选或退出的人里，经核对、决定得票算数的")),
-    Question("ineligible", say("不能当选的"), "names", hint=say("ineligible：另选或退出的人里，得票不算数的")),
+    Question("withdrawn", say("退出的候选人"), "names", hint=say("withdrawn；几个人用顿号隔开")),
+    Question("eligible", say("另选或退出，可以当选"), "names", hint=say("eligible；经核对、决定以后填")),
+    Question("ineligible", say("另选或退出，不能当选"), "names", hint=say("ineligible；得票不算数")),
 )
 BALLOTS: Sequence[Question] = (
     Question("printed", say("印了"), "number", hint=say("可以不填")),

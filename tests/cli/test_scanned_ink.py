@@ -127,3 +127,23 @@ def test_a_sheet_scanned_twice_is_asked_about_until_somebody_answers(answer: str
     book.save(town / "scan" / "ballots.xlsx")
     run = tally("count", "scan/ballots.xlsx", cwd=town)
     assert (run.status, "票号1、3的笔迹几乎一样" in run.err) == (0, asked)
+
+
+@pytest.mark.long
+def test_a_name_written_into_the_last_row_of_candidates(tmp_path: Path) -> None:
+    """So much ink at the right edge is no QR code there."""
+    town = a_folder(tmp_path / "town", names=[f"王{given}明" for given in "一二三四五六七八九十百"], seats=9, present=1)
+    (blank,) = blank_ballots(read_election(town / "election.toml"))
+    (box,), page = blank.form.boxes["11"], blank.page.convert("L")
+    x, y = blank.origin[0] + (box.right + 5) * MM, blank.origin[1] + (box.bottom + 3) * MM
+    ImageDraw.Draw(page).line([(x + step * MM, y + step % 2 * 9 * MM) for step in range(12)], fill=30, width=4)
+    page.save(town / "page.jpg")
+    assert read_page(PageAt(town / "page.jpg", 1, ""), [blank.form]).of_strays.keys() == {"整票"}
+
+
+@pytest.mark.long
+def test_words_that_fill_up_a_row_are_no_names(tmp_path: Path) -> None:
+    """Ballots that were printed without them are still the same ballots."""
+    _, blank = a_town_of_five(tmp_path)
+    assert blank.form.words is not None
+    assert len(blank.form.words.cells) == len(blank.form.names) == 4

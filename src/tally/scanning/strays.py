@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Any
 from tally.ballots.headings import SIGN
 from tally.domain.frozen import frozen
 from tally.scanning.folds import printed_lines, without_folds
-from tally.scanning.form import BallotForm, Bare, FormCell
+from tally.scanning.form import SAME, BallotForm, Bare, FormCell
 from tally.scanning.regions import regions
 from tally.scanning.registration import Registration, apply
 from tally.scanning.sheet import AROUND, SCALE, FlatSheet, flatten, ink_of
@@ -148,7 +148,9 @@ def _free(sheet: FlatSheet, form: BallotForm, bare: Bare) -> tuple[Array, Array]
     """
     import numpy as np
 
-    names = form.names | form.spare  # no QR code stands in these
+    without_code = form.names | form.spare
+    wide = max((cell.right - cell.left for cell in form.cells if cell.box.isdecimal()), default=0.0) + SAME
+    last = max(cell.top for cell in form.cells) - SAME
     inside, unprinted = np.zeros((2, *sheet.ink.shape), bool)
     code = sheet.at(max(cell.right for cell in form.cells) - _CODE)
     for cell, empty in zip(form.cells, bare.cells, strict=True):
@@ -157,7 +159,8 @@ def _free(sheet: FlatSheet, form: BallotForm, bare: Bare) -> tuple[Array, Array]
         here, there = ((length - high) // 2 for length in (len(own), len(empty)))
         own[here : here + high, :wide] = empty[there : there + high, :wide]
         corner = _area(cell, -_LINE)[0], slice(max(code, sheet.at(cell.left + _LINE)), sheet.at(cell.right - _LINE))
-        if cell not in names and (inked := sheet.ink[corner] > _DARK).sum() > _CODED * inked.size:
+        may_hold = cell not in without_code and (cell.top > last or cell.right - cell.left > wide)
+        if may_hold and (inked := sheet.ink[corner] > _DARK).sum() > _CODED * inked.size:
             inside[corner] = False
     for cell in form.cells:
         if cell.box:

@@ -102,7 +102,8 @@ def _named(cells: tuple[FormCell, ...]) -> list[FormCell]:
         cell for cell in printed if any(abs(cell.left - box.left) + abs(cell.right - box.right) < SAME for box in boxes)
     ]
     rows = [cell for cell in printed if any(abs(cell.top - box.top) < SAME for box in boxes)]
-    return columns if len(columns) >= len({box.box for box in boxes}) else rows
+    named = [cell for cell in columns if cell.name_of]  # not those that only fill up a row
+    return next((some for some in (named, columns) if len(some) >= len({box.box for box in boxes})), rows)
 
 
 def _patches(flat: Array, cells: tuple[FormCell, ...]) -> list[Array]:

@@ -64,6 +64,17 @@ def test_a_correction_made_in_a_spreadsheet_program(tmp_path: Path, start: Start
     assert "T873" in page.inner_text("main")  # what was typed since is not in that file
 
 
+def test_the_workbook_chosen_over_a_whole_pile_is_ruled_on(tmp_path: Path, start: Start, page: Any) -> None:
+    desk = a_town(tmp_path, *TEN)
+    a_workbook(desk.folder / "ballots.xlsx", {"党委委员": ballot_rows([(*"○○", "○×", "×"), *TEN[1:]])})
+    page.goto(start(desk.folder).addresses["desk"])
+    press(page, "照这份文件计票")
+    page.goto(page.url)
+    assert "T698" not in page.inner_text("main")
+    page.goto(urljoin(page.url, "/host/rulings"))
+    assert NAMES[2] in page.inner_text("main h2")
+
+
 def test_somebody_written_in_is_confirmed(tmp_path: Path, start: Start, page: Any) -> None:
     desk = a_town(tmp_path, *TEN[:3], written=["钱夏至"] * 7)
     edit_settings(desk.folder, ("issued", 'ineligible = ["白 露"]\nissued'))

@@ -69,6 +69,19 @@ def is_foreign(folder: Path) -> bool:
     return ballots.exists() and written(folder).get("sha256") != hashlib.sha256(ballots.read_bytes()).hexdigest()
 
 
+def pass_over(desk: Desk, election: Election) -> None:
+    """Note that people had the foreign workbook counted instead of what is typed so far."""
+    if (desk.folder / ENTRIES).is_dir():
+        known = written(desk.folder) | {"passed_over": typed_now(desk, election)}
+        write_atomically(desk.folder / ENTRIES / WRITTEN, json.dumps(known).encode())
+
+
+def is_passed_over(desk: Desk, election: Election) -> bool:
+    """Whether that choice holds: the workbook is still there, and nothing was typed since."""
+    noted = written(desk.folder).get("passed_over")
+    return bool(noted) and is_foreign(desk.folder) and noted == typed_now(desk, election)
+
+
 def _entry_file(desk: Desk, typist: str) -> Path:
     return desk.folder / ENTRIES / f"{typist}.xlsx"
 

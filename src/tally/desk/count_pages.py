@@ -12,7 +12,7 @@ from tally.ballots.notes.unused_text import beside_candidates
 from tally.desk.access import TYPISTS
 from tally.desk.announcement import has_open_seats
 from tally.desk.answers import Answers, go_to, with_answers
-from tally.desk.ballots_file import is_foreign, standing, write_ballots
+from tally.desk.ballots_file import is_foreign, pass_over, standing, write_ballots
 from tally.desk.desk import FIRST, SECOND, SETTLED
 from tally.desk.entry_log import NumberTakenError
 from tally.desk.entry_pages import EntryPages
@@ -148,6 +148,8 @@ class CountPages:
             raise Problems([*refused.problems, *scan_left_out(self.desk, election)]) from None
         thoughts = second_thoughts(canvass, record)
         _, told = publish(record, self.desk.folder / OUT, election, paths, typed=canvass.typed, asked=bool(thoughts))
+        if "theirs" in answers:
+            pass_over(self.desk, election)
         self.pages.changed()
         said = (*canvass.remarks, *told, *thoughts, *self._of_the_typing())
         return self._shown(record, said, canvass, needs_people=canvass.needs_people)

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
 from tally.ballots.rulings.rulings_file import FILE as RULINGS
-from tally.desk.ballots_file import typed_now
+from tally.desk.ballots_file import is_passed_over, typed_now
 from tally.desk.desk import FIRST
 from tally.desk.typing_doubts import typing_doubts
 from tally.domain.message import say
@@ -33,6 +33,8 @@ def is_outdated(desk: Desk, record: Mapping[str, Any]) -> bool:
     if now != counted or changed_files(record, desk.folder):
         return True
     typed, election = written(desk.folder).get("typed"), desk.election()
+    if is_passed_over(desk, election):
+        return False
     if not typed:  # the ballots came another way; a few that were tried here are only warned of
         return any(_typed_anew(desk, contest, record) for contest in election.contests)
     if typed != typed_now(desk, election) or any(map(desk.differing, election.contests)):

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Any
 
 from tally.desk.announcement import last_record, reported
 from tally.desk.answers import Answers, go_to, with_answers
+from tally.desk.ballots_file import is_passed_over
 from tally.desk.desk import FIRST, SECOND
 from tally.desk.doubts import Question, questions
 from tally.desk.rulings_file import PLACE, add_ruling, rulings_in, take_back
@@ -104,6 +105,7 @@ class RulingPages:
 
     def _questions(self, election: Election) -> list[Question]:
         typed = any(self.desk.typed(contest, FIRST).ballots for contest in election.contests)
+        typed = typed and not is_passed_over(self.desk, election)
         boxes = open_boxes(self.desk, election)
         doubts = []
         try:

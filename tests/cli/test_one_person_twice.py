@@ -72,7 +72,7 @@ def test_elected_and_written_in(tmp_path: Path) -> None:
 )
 def test_a_full_member_of_less_than_a_year(heading: str, since: str, said: bool, tmp_path: Path) -> None:
     others = [(name, "正式党员") for name in (*PEOPLE, "乙二", "丙三", "丁四", "钱夏至", "陈大雪")]
-    rows = [("姓名", "身份", heading), ("甲一", "正式党员", since), *others]
+    rows = [("姓名", "身份", heading), *[("第一代表团",)] * ("年月" in heading), ("甲一", "正式党员", since), *others]
     a_workbook(a_whole_folder(tmp_path) / "roster.xlsx", {"名册": rows})
     run = tally("count", "ballots.xlsx", cwd=tmp_path)
     assert (run.status, "有1人入党不满一年，身份却是正式党员，照正式党员算了：甲一" in run.err) == (0, said)

@@ -146,7 +146,7 @@ def _on_probation_by_date(table: Table, rows: Sequence[Row], day: date) -> list[
     党龄 say nothing, for they run from its end."""
     joined = ((row, month_of(row["party_age"])) for row in rows if row["status"] == PARTY_STATUSES[0])
     new = [row for row, month in joined if month and 0 <= month.until(day) < YEAR]
-    if not new or "入党" not in table.text(rows[0].number - 1, new[0].columns["party_age"]):
+    if not (new and any("入党" in table.text(row, new[0].columns["party_age"]) for row in range(rows[0].number))):
         return []
     names = tuple(row["name"] for row in new[:_NAMED])
     found = say("有{count}人入党不满一年，身份却是正式党员，照正式党员算了：{names}", count=len(new), names=names)

@@ -148,14 +148,43 @@ def test_a_slip_on_the_page_before(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize(
-    ("teams", "summed", "said"), [(2, True, "还有票没有计"), (2, False, "第3组"), (3, True, ""), (3, False, "")]
+    ("teams", "summed", "said"),
+    [(2, True, "还有票没有计"), (2, False, "还有票没有计"), (1, False, "还有票没有计"), (3, True, ""), (3, False, "")],
 )
 def test_a_summary_with_a_team_that_was_left_out(teams: int, summed: bool, said: str, tmp_path: Path) -> None:
     sheets = {f"{'一二三'[at]}组": [ROWS[0], *ROWS[20 * at + 1 : 20 * at + 21]] for at in range(teams)}
     shares = [[*map(sub, so_far(end), so_far(end - 20))] for end in (20, 40, 60)]
-    summary = [("候选人", "一组", "二组", "三组", "合计"), *zip(PEOPLE, *shares, so_far(60), strict=True)]
+    summary = [
+        ("候选人", "一组", "二组", "流动票箱" if summed else "三组", "合计"),
+        *zip(PEOPLE, *shares, so_far(60), strict=True),
+    ]
     run = in_sheets(tmp_path, sheets | {"汇总": [row[: 4 + summed] for row in summary]})
     assert (said in run.err, bool(codes(run))) == (True, bool(said))
+
+
+@pytest.mark.parametrize(
+    "columns",
+    [
+        {"得票数": so_far(60), "赞成(%)": [77, 87, 70, 67]},
+        {"甲录": so_far(60), "乙录": so_far(60), "合计": [2 * got for got in so_far(60)]},
+        {"一组": so_far(30), "二组": [*map(sub, so_far(60), so_far(30))], "三组复核": so_far(60)},
+    ],
+)
+def test_a_summary_that_lacks_nothing(columns: dict[str, list[int]], tmp_path: Path) -> None:
+    summary = [("姓名", *columns), *zip(PEOPLE, *columns.values(), strict=True)]
+    assert codes(in_sheets(tmp_path, {"党委委员": ROWS, "汇总": summary})) == []
+
+
+@pytest.mark.parametrize("heading", ["得票", "合计"])
+def test_ballots_that_are_missing_are_one_cause(heading: str, tmp_path: Path) -> None:
+    summary = [("姓名", heading), *zip(PEOPLE, so_far(60), strict=True)]
+    assert len(codes(in_sheets(tmp_path, {"党委委员": ROWS[:41], "汇总": summary}))) == 1
+
+
+def test_a_hand_count_with_the_void_ballots_in_it(tmp_path: Path) -> None:
+    rows = [*ROWS, *((at, *"○○○○") for at in range(61, 67))]
+    summary = [("姓名", "得票"), *zip(PEOPLE, (got + 6 for got in so_far(60)), strict=True)]
+    assert "还有票没有计" not in in_sheets(tmp_path, {"党委委员": rows, "汇总": summary}).err
 
 
 @pytest.mark.parametrize(("present", "said"), [(12, True), (11, False)])

@@ -88,7 +88,10 @@ def against_the_piles(reading: Reading, election: Election) -> list[Problem]:
     problems += other_statements(grids, () if reading.refused else reading.piles, election, problems + reading.problems)
     said = [one.found for one in reading.problems]
     whole = [pile for pile in reading.piles if pile.contest not in reading.refused]
-    problems += (one for one in other_result(grids, whole, election) if one.found not in said)
+    lacking = {one.place for one in problems if one.code == "T872"}
+    problems += (
+        one for one in other_result(grids, whole, election) if one.found not in said and one.place not in lacking
+    )
     if not reading.refused and not any(one.code in ("T857", "T878") for one in (*problems, *reading.problems)):
         covers = [grid for grid in reading.aside if not is_other_list(grid) and not re.search(OTHER_PAPERS, grid.sheet)]
         loose = (one for grid in covers for one in loose_figures(grid, piles, election))

@@ -23,7 +23,7 @@ _BROUGHT, _CARRIED = regex("承?[前上]一?页|(上页|前页)?结转"), regex(
 
 def is_carried(noted: Noted) -> bool:
     """Whether sums are called carried, to their page or from it."""
-    return _CARRIED.search(noted.heading) is not None
+    return bool(_CARRIED.search(noted.heading) or _BROUGHT.match(noted.heading))
 
 
 def is_brought_forward(noted: Noted, pile: AnyPile) -> bool:
@@ -49,7 +49,8 @@ def loose_ends(ends: Sequence[Noted], piles: Sequence[Tallied], contest: Contest
     """Warn of sums `between_sheets` that no other page comes to, or takes up (T857)."""
     brought = [one for one in ends if _BROUGHT.match(one.heading)]
     for one in brought:
-        before = [(one.figures - _closing(pile, ends), pile) for pile in piles if not _is_on(one, pile)]
+        others = (pile for pile in piles if not _is_on(one, pile))  # some carry a page's own votes alone
+        before = [(one.figures - sums, pile) for pile in others for sums in (_closing(pile, ends), _votes(pile))]
         if any(off.min() >= 0 and off.max() <= _uncounted(piles) for off, _ in before):
             continue
         off, pile = min(before, key=lambda page: np.abs(page[0]).sum(), default=(np.array(one.figures), None))

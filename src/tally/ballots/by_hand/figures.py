@@ -81,6 +81,11 @@ class Noted:
         )
 
     @property
+    def is_a_share(self) -> bool:
+        """Whether the heading calls its figures rates, if only in brackets: 赞成（%）."""
+        return re.search("[%％率比]", self.grid.text(*self.cell)) is not None
+
+    @property
     def place(self) -> str:
         """Where the heading stands."""
         return self.grid.place(*self.cell)

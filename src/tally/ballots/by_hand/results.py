@@ -11,7 +11,7 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from decimal import Decimal
-from operator import eq, lt
+from operator import eq
 
 import numpy as np
 
@@ -19,7 +19,8 @@ from tally.ballots.by_hand.carried import is_brought_forward, is_carried
 from tally.ballots.by_hand.contradictions import Bounds, against_some, against_the_ballots, are_rates, filled_up
 from tally.ballots.by_hand.cut_off import CutOff
 from tally.ballots.by_hand.figures import Noted, noted_for_each, teams_together
-from tally.ballots.by_hand.labels import WITHHELD, are_votes, is_other_list, may_be_votes, title_of
+from tally.ballots.by_hand.labels import WITHHELD, may_be_votes, title_of
+from tally.ballots.by_hand.more_votes import beyond_the_ballots
 from tally.ballots.by_hand.outcome import other_outcome
 from tally.ballots.hand_spellings import ELECTED, UNSAID
 from tally.ballots.notes.own_words import most_ballots
@@ -133,6 +134,9 @@ def against_the_whole(
     """Warn where what is noted for each candidate has them in another order than all ballots do, or elects others."""
     least, most = all_approvals(piles, contest)
     cut_off = CutOff.of(election, contest, piles)
+    unread = [one for one in noted if not is_read(one.grid, piles)]
+    ballots, void = sum(pile.ballots for pile in piles), sum(_void(pile, contest) for pile in piles) if unread else 0
+    yield from beyond_the_ballots(unread, contest, most, ballots, void)
     answered = {one.grid.place() for one in noted if one.kind in WITHHELD}
     for one in noted:
         if one.kind != "approve" and len({*one.figures}) == 1 and one.grid.place() in answered:
@@ -140,9 +144,6 @@ def against_the_whole(
         paged = "小计" in one.heading and 0 < 4 * sum(one.figures) < 3 * sum(least)
         if (paged or is_carried(one)) and is_read(one.grid, piles):
             continue  # of a page: see `totals`
-        if of_more := _beyond_the_ballots(one, piles, most, contest):
-            yield of_more
-            continue
         if len(piles) > 1 and any(
             one.figures in (approvals(pile, contest)[0], votes_against(pile, contest))
             for pile in piles
@@ -163,30 +164,17 @@ def against_the_whole(
             yield warning("T857", one.place, found, REMEDY)
 
 
-def _beyond_the_ballots(
-    noted: Noted, piles: Sequence[AnyPile], votes: Sequence[int], contest: Contest
-) -> Problem | None:
-    """Warn of totals in a sheet of their own that are shared out like the `votes`, and more than all ballots can give
-    or a tenth more than they do: a team was left out."""
-    said, ballots = noted.figures, sum(pile.ballots for pile in piles)
-    if len({*said}) < 2 or not are_votes(noted.heading) or is_other_list(noted.grid) or is_read(noted.grid, piles):
-        return None
-    apart = sum(abs(one * sum(votes) - other * sum(said)) for one, other in zip(said, votes, strict=True))
-    more = max(said) > ballots or 10 * sum(said) > 11 * sum(votes)
-    if not more or 4 * apart > sum(said) * sum(votes) or any(map(lt, said, votes)):
-        return None
-    at = said.index(max(said))
-    figures = {"name": contest.candidates[at].name, "noted": said[at], "ballots": ballots, "typed": votes[at]}
-    found = say("这里{name}是{noted}票，所计的{ballots}张选票里是{typed}票；别人的也多，像是还有票没有计", **figures)
-    return warning("T857", noted.place, found, say("对照各组的计票单，查找漏掉的组或票箱，核对实到人数和收回张数"))
+def _void(pile: AnyPile, contest: Contest) -> int:
+    if isinstance(pile, Tallied):
+        return pile.ballots - pile.count.valid
+    return int(np.count_nonzero(Pile(contest, pile).void))
 
 
 def _are_its_rates(noted: Noted, pile: AnyPile, contest: Contest) -> bool:
     """Whether rates stand in a team's own sheet, and are whole votes of its own ballots."""
     if not is_read(noted.grid, [pile]):
         return False
-    valid = pile.count.valid if isinstance(pile, Tallied) else int(np.count_nonzero(~Pile(contest, pile).void))
-    return bool(_of_rates(noted, valid) or _of_rates(noted, pile.ballots))
+    return bool(_of_rates(noted, pile.ballots - _void(pile, contest)) or _of_rates(noted, pile.ballots))
 
 
 def _against_the_withheld(
@@ -225,7 +213,7 @@ def against_a_team(noted: Sequence[Noted], pile: AnyPile, contest: Contest, pile
     Whether that decides a seat nobody can tell from one team.
     """
     least, most = approvals(pile, contest)
-    valid = pile.count.valid if isinstance(pile, Tallied) else int(np.count_nonzero(~Pile(contest, pile).void))
+    valid = pile.ballots - _void(pile, contest)
     noted = [one for one in noted if one.kind not in WITHHELD and not of_a_third_team(one, pile)]
     noted = [one for one in noted if not is_brought_forward(one, pile)]
     read = [

@@ -29,7 +29,7 @@ from tally.ballots.headings import COVER
 from tally.ballots.notes.own_words import most_ballots
 from tally.ballots.notes.stray_names import stray_names
 from tally.ballots.notes.write_in_labels import keys_written
-from tally.ballots.other_team import not_added, not_counted, teams_named
+from tally.ballots.other_team import not_added, teams_named
 from tally.ballots.unfollowed.routine_words import HELP
 from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile
@@ -129,10 +129,6 @@ def _of_named_teams(noted: Sequence[Noted], piles: Sequence[AnyPile], contest: C
     """Warn where the votes noted for a team, or for a stretch of 票号, are not those of its ballots (T857)."""
     named = [(teams, one) for one in noted if len(teams := _teams_of(one)) == 1]
     known = teams_among(piles) if named else {}
-    absent = [(min(teams), one) for teams, one in named if one.figures and not teams & known.keys()]
-    if len(known) == len(piles) > 1 and len(absent) < len(named):  # it has a column for those that are there too
-        kinds = {kind for _, kind in known}
-        yield from (not_counted(one.grid, team) for team, one in absent if team[1] in kinds and any(one.figures))
     for team, pile in known.items():
         yield from against_a_team([one for teams, one in named if team in teams], pile, contest, 1)
     for one in (one for one in noted if len(one.figures) >= _TELLING and piles[1:] and not named):

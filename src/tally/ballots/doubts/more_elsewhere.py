@@ -64,7 +64,7 @@ def _sums_of_more(grids: Sequence[Grid], election: Election) -> Iterator[Problem
     for grid, contest in product(grids, election.contests):
         for one in noted_for_each(grid, contest):
             votes, ballots = max(one.figures, default=0), contest.collected or 0
-            if votes > ballots and (one.kind == "approve" or one.heading in VOTES):
+            if votes > ballots and (one.kind == "approve" or one.heading in VOTES) and not one.is_a_share:
                 found = say("这里有人得{votes}票，计入的却只有{count}张选票", votes=votes, count=ballots)
                 yield warning("T872", one.place, found, say("对照选票查找漏录的票，核对实到人数和收回张数"))
 

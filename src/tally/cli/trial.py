@@ -87,6 +87,7 @@ def try_count(
         one for seen in found.contests for one in unlike_names(seen.candidates, [paths[0]] * len(seen.candidates))
     ]
     asked = {("T281", one.found.values.get("name")) for one in found.doubts if one.code == "T281"}
+    strange = [one for one in strange if (one.code, one.found.values.get("name")) not in asked]
     thoughts = second_thoughts(canvass, record, trial=True)
     later = (replace(one, remedy=_BARE_NAMES) if is_of_bare_names(one) else one for one in thoughts)
     strange += (*found.doubts, *(one for one in later if (one.code, one.found.values.get("name")) not in asked))

@@ -60,11 +60,12 @@ def about_the_elected(canvass: Canvass, record: Mapping[str, Any], *, trial: boo
         missed_tabs,
     ):
         problems += ask(read, tuple(problems))
-    problems += (*lines_again(canvass, tuple(problems)), *hardly_chosen(read))
+    problems += lines_again(canvass, tuple(problems))
     problems += bundles(canvass, tuple(problems), trial=trial)
+    nobodys = [*(empty_columns if trial else not_printed)(canvass)] or [*hardly_chosen(read)]
     if trial:
-        return [*problems, *short_on_trial(canvass), *empty_columns(canvass), *other_order_on_trial(canvass)]
-    problems += not_printed(canvass)
+        return [*problems, *short_on_trial(canvass), *nobodys, *other_order_on_trial(canvass)]
+    problems += nobodys
     return [*problems, *short_of_people(canvass), *not_returned(canvass), *other_readings(canvass, record)]
 
 

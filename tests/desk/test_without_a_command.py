@@ -44,7 +44,7 @@ def test_a_workbook_typed_elsewhere(tmp_path: Path, start: Start, page: Any) -> 
     desk = a_town(tmp_path)
     a_workbook(desk.folder / "ballots.xlsx", {"党委委员": ballot_rows(TEN)})
     page.goto(start(desk.folder).addresses["desk"])
-    press(page, "照这份文件计票")
+    press(page, "就用这份文件")
     assert (approvals(desk), page.locator("main button").count()) == ([9, 10, 7, 3], 1)
 
 
@@ -55,12 +55,12 @@ def test_a_correction_made_in_a_spreadsheet_program(tmp_path: Path, start: Start
     book = openpyxl.load_workbook(desk.folder / "ballots.xlsx")
     book["党委委员"]["E2"], book["党委委员"]["F2"] = "×", "○"
     book.save(desk.folder / "ballots.xlsx")
-    press(page, "照这份文件计票")
+    press(page, "就用这份文件")
     page.goto(page.url)
     assert (approvals(desk), "T698" in page.inner_text("main")) == ([9, 10, 6, 4], False)
     contest = desk.election().contests[0]
     desk.log(contest, FIRST).add(Form.of(contest), TypedBallot(2, (*"○○×○",)), "again", again=True)
-    press(page, "照这份文件计票")
+    press(page, "就用这份文件")
     assert "T873" in page.inner_text("main")  # what was typed since is not in that file
 
 
@@ -68,7 +68,7 @@ def test_the_workbook_chosen_over_a_whole_pile_is_ruled_on(tmp_path: Path, start
     desk = a_town(tmp_path, *TEN)
     a_workbook(desk.folder / "ballots.xlsx", {"党委委员": ballot_rows([(*"○○", "○×", "×"), *TEN[1:]])})
     page.goto(start(desk.folder).addresses["desk"])
-    press(page, "照这份文件计票")
+    press(page, "就用这份文件")
     page.goto(page.url)
     assert "T698" not in page.inner_text("main")
     page.goto(urljoin(page.url, "/host/rulings"))

@@ -19,7 +19,7 @@ from tally.documents.entry_workbook import entry_workbook
 from tally.documents.reconciliation import agreed_entry
 from tally.domain.election import Contest, Election, InputFile
 from tally.domain.message import say
-from tally.domain.problem import Problem, Problems, error, refuse
+from tally.domain.problem import Problem, Problems, error, refuse, warning
 from tally.double_entry.entry import read_entries
 from tally.double_entry.settlement import agreed_ballots
 from tally.records.atomic import write_atomically, write_together
@@ -137,7 +137,13 @@ def standing(desk: Desk, contest: Contest) -> list[TypedBallot]:
 
 def _foreign() -> Problem:
     found = say("选举目录里已有一份 {file}，不是计票台写的，没有动它", file=BALLOTS)
-    return error("T847", BALLOTS, found, say("要用它计票的，按“照这份文件计票”；不用的，给它另起一个名称，再按“计票”"))
+    return error("T847", BALLOTS, found, say("要用它计票的，按“就用这份文件”；不用的，给它另起一个名称，再按“计票”"))
+
+
+def mend_it_there() -> Problem:
+    """Return where a foreign workbook that was refused is put right (T847): no page shows its cells."""
+    remedy = say("错在表里的，用表格软件改好、存好、关上，再按一次；也可以用 tally count {file}", file=BALLOTS)
+    return warning("T847", BALLOTS, say("这份文件没有动；里面的格在计票台改不了"), remedy)
 
 
 def _too_few_boxes(desk: Desk, contest: Contest) -> Iterator[Problem]:

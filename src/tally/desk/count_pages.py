@@ -12,7 +12,7 @@ from tally.ballots.notes.unused_text import beside_candidates
 from tally.desk.access import TYPISTS
 from tally.desk.announcement import has_open_seats
 from tally.desk.answers import Answers, go_to, with_answers
-from tally.desk.ballots_file import is_foreign, pass_over, standing, write_ballots
+from tally.desk.ballots_file import is_foreign, mend_it_there, pass_over, standing, write_ballots
 from tally.desk.desk import FIRST, SECOND, SETTLED
 from tally.desk.entry_log import NumberTakenError
 from tally.desk.entry_pages import EntryPages
@@ -145,7 +145,8 @@ class CountPages:
         try:
             canvass, record = count_election(election, paths)
         except Problems as refused:
-            raise Problems([*refused.problems, *scan_left_out(self.desk, election)]) from None
+            more = [mend_it_there()] if "theirs" in answers else scan_left_out(self.desk, election)
+            raise Problems([*refused.problems, *more]) from None
         thoughts = second_thoughts(canvass, record)
         _, told = publish(record, self.desk.folder / OUT, election, paths, typed=canvass.typed, asked=bool(thoughts))
         if "theirs" in answers:

@@ -134,6 +134,15 @@ def test_any_page_that_is_lost(lost: int, tmp_path: Path) -> None:
     assert "没有与它接得上的一页" in in_sheets(tmp_path, sheets).err
 
 
+def test_a_page_is_not_its_own_page_before(tmp_path: Path) -> None:
+    assert "接得上的一页" in tried(tmp_path, [ROWS[0], ("承前页", *so_far(30)), *ROWS[1:31]]).err
+
+
+def test_a_tenth_more_though_nobody_has_more_votes_than_there_are_ballots(tmp_path: Path) -> None:
+    summary = [("姓名", "合计"), *zip(PEOPLE, so_far(60), strict=True)]
+    assert "还有票没有计" in in_sheets(tmp_path, {"党委委员": ROWS[:54], "汇总": summary}).err
+
+
 def test_the_last_page_of_one_sheet_is_lost(tmp_path: Path) -> None:
     first, (_, *second) = pages(20, 40)
     assert "A44\n    这一行写着“过次页”" in tried(tmp_path, [*first, *second]).err

@@ -85,8 +85,9 @@ def test_a_name_beside_the_last_place_for_other_people(writers: int, tmp_path: P
     for at in range(5):
         page = blank.page.convert("L")
         x, y = blank.origin[0] + (spare.left + 4 + 2 * at) * MM, blank.origin[1] + (spare.top + 3) * MM
-        strokes = [(x + step * 1.5 * MM, y + step % 2 * (5 + at) * MM) for step in range(9 * (at < writers))]
-        ImageDraw.Draw(page).line(strokes, fill=30, width=4)
+        strokes = [(x + step * MM, y + step % 2 * (5 + at) * MM) for step in range(15)]
+        if at < writers:
+            ImageDraw.Draw(page).line(strokes, fill=30, width=4)
         page.save(town / f"{at}.jpg")
     tally("scan", *(f"{at}.jpg" for at in range(5)), cwd=town)
     asked = [row[1:3] for row in openpyxl.load_workbook(town / "scan" / "ballots.xlsx")["裁定"].values if row[0]]

@@ -17,6 +17,7 @@ from tally.records.beside.later_work import later_work
 from tally.records.beside.notes import notes_beside
 from tally.records.beside.other_results import later_results
 from tally.records.beside.superseded import superseded
+from tally.records.beside.written_tables import corrected_in_tables
 from tally.records.journal import sha256, was_asked
 from tally.records.late_inputs import UNNAMED, came_or_went
 from tally.records.resaved.saved_again import changed_since
@@ -34,7 +35,8 @@ def ballots_changed(record: Mapping[str, Any], folder: Path | None) -> list[Prob
         return []
     found, remedy = say("计票以后改动过，文书上仍是改动前的结果"), say("先照上次的命令重新计票，再打印文书")
     changed = [warning("T698", path, found, remedy) for path in changed_files(record, folder)]
-    return with_later_signs(changed + corrected_elsewhere(record, folder), record, folder)
+    said = [*changed, *corrected_elsewhere(record, folder), *corrected_in_tables(folder)]
+    return with_later_signs(said, record, folder)
 
 
 def with_later_signs(said: Sequence[Problem], record: Mapping[str, Any], folder: Path) -> list[Problem]:

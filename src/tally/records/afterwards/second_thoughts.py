@@ -31,6 +31,7 @@ from tally.records.beside.superseded import superseded
 from tally.records.beside.unread_rules import later_settings, unread_rules
 from tally.records.beside.unused_ballots import MOST_BALLOTS, MOST_FILES, other_ballots, piles_of
 from tally.records.beside.workbooks import MOST_BYTES
+from tally.records.beside.written_tables import corrected_in_tables
 from tally.records.lying_about import unread_texts
 from tally.records.printed.paper_index import said_before
 from tally.records.questions.about_the_elected import about_the_elected
@@ -60,7 +61,7 @@ def second_thoughts(
         *about_the_elected(canvass, record, trial=trial),
     ]
     if not trial:
-        problems += overfull_boxes(record)
+        problems += (*overfull_boxes(record), *corrected_in_tables(election.folder))
         problems += other_settings(said_before(election.folder / OUT), record)
         unfinished = [*unfinished_settings(election, record)]
         # These say better what is wrong with their lines.

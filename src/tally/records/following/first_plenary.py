@@ -107,7 +107,7 @@ def plenary_held_back(election: Election, previous: Previous, finished: Previous
         "T664",
         previous.record,
         say(
-            "党委第一次全体会议没有准备：它在纪委第一次全体会议以后，而{office}{status}",
+            "党委第一次全体会议没有准备：它在纪委第一次全体会议以后，而照这份记录，{office}{status}",
             office=office,
             status=status,
         ),

@@ -17,7 +17,7 @@ def approvals(folder: Path) -> list[int]:
 
 
 @pytest.mark.parametrize("above", [[], [("党委委员选票",)]])
-@pytest.mark.parametrize("word", ["张数", "份数"])
+@pytest.mark.parametrize("word", ["张数", "份数", "同样的张数"])
 def test_heaps_under_nothing_but_their_sizes(above: list[tuple[str]], word: str, tmp_path: Path) -> None:
     heaps = {"○○○×": 6, "○○×○": 3, "×○○×": 1}
     rows = [*above, (word, *heaps.values()), *zip(NAMES, *heaps, strict=True)]

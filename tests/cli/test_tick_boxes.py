@@ -82,3 +82,17 @@ def test_empty_boxes_do_not_make_a_row_typed(number: int, code: str, tmp_path: P
     rows = ([at, *own, "", False, False] for at, own in enumerate(marks, 1))
     a_workbook(a_folder(tmp_path) / "票.xlsx", {"党委委员": [HEADER, *rows, *[[""] * 6 + [False, False]] * 3]})
     assert codes(tally("count", "票.xlsx", cwd=tmp_path)) == [code]
+
+
+@pytest.mark.parametrize("head", [("票号", "日期", "所选"), ("序号", "提交时间", "党委委员")])
+@pytest.mark.parametrize("trial", [(), ("--seats", "2")])
+def test_boxes_in_one_cell_with_one_for_abstaining(
+    head: tuple[str, ...], trial: tuple[str, ...], tmp_path: Path
+) -> None:
+    people, ballots = ("王小满", "周谷雨", "马立春", "弃权"), ["☑☑☐☐", "☑☐☑☐", "☐☐☐☑", "☑☑☐☐", "☑☑☐☐"]
+    cells = (" ".join(map("".join, zip(ticks, people, strict=True))) for ticks in ballots)
+    rows = [head, *((number, f"2026-11-20 10:0{number}", cell) for number, cell in enumerate(cells, 1))]
+    folder = tmp_path if trial else a_folder(tmp_path, names=people[:3], seats=2, present=5)
+    a_workbook(folder / "票.xlsx", {"党委委员": rows})
+    [counted] = tally("count", "票.xlsx", *trial, "--json", cwd=folder).json["contests"]
+    assert {who["name"]: who["approve"] for who in counted["candidates"]} == {"王小满": 4, "周谷雨": 3, "马立春": 1}

@@ -14,7 +14,7 @@ import numpy as np
 
 from tally.ballots.about_candidates import PERSONAL, tells_of_people
 from tally.ballots.addresses import without_addresses
-from tally.ballots.ballot_columns import NUMBER_HEADING, REMARK_HEADING, VOID_HEADING, ballot_column
+from tally.ballots.ballot_columns import NUMBER_HEADING, REMARK_HEADING, SURE_TIMES, VOID_HEADING, ballot_column
 from tally.ballots.ballot_numbers import number_key
 from tally.ballots.form_headings import noted_columns
 from tally.ballots.headings import BOOKKEEPING, HEADER_WITHIN, folded, is_write_in
@@ -110,11 +110,12 @@ def unread_words(
         cells |= found
     names = _standing(contests) if tables else []
     headings = _headings(grid, piles) if tables and own else ()
+    in_heaps = bool(piles) and all(pile.batch.nth is not None for pile in piles)
     other = not tables and re.search(OTHER_PAPERS, grid.sheet)
 
     @cache
     def is_note(text: str) -> bool:
-        if text in own or text in signed or text in PERSONAL:
+        if text in own or text in signed or text in PERSONAL or (in_heaps and folded(text) in SURE_TIMES):
             return False
         if len(text.split()) > 1 and any(
             "".join(text.split()) == who.key for one in contests for who in one.candidates

@@ -16,7 +16,7 @@ from tally.ballots.layouts.layout import (
     stands,
 )
 from tally.ballots.layouts.lists.asked_for import asked_for
-from tally.ballots.layouts.lists.listed_names import parted
+from tally.ballots.layouts.lists.listed_names import BOX, parted
 from tally.domain.election import Contest
 from tally.domain.frozen import frozen
 from tally.names.normalise import find_person
@@ -86,7 +86,7 @@ def _listed(heading: str, cells: Sequence[str], contests: Sequence[Contest]) -> 
     scored = []
     for at, contest in enumerate(contests):
         keys = keys_of(contest)
-        people = {text: hits([*parted(text, keys), *text.split()], keys) for text in times}
+        people = {text: hits([*parted(BOX.sub("、", text), keys), *text.split()], keys) for text in times}
         named = sum(number for text, number in times.items() if people[text])
         numbers = all(map(str.isdecimal, keys))  # candidates known by numbers, which may be anything else
         if 2 * named > len(cells) and not numbers:

@@ -80,11 +80,14 @@ def _ticked(text: str, keys: Mapping[str, int]) -> str:
 
     >>> [_ticked(text, {"甲一": 0, "乙二": 1}) for text in ("☑甲一 ☐乙二", "☐甲一、☐乙二", "☑甲一 ☐王五", "☐甲一 乙二")]
     ['甲一', '无', '☑甲一 ☐王五', '☐甲一 乙二']
+    >>> [_ticked(text, {"甲一": 0}) for text in ("☑甲一 ☐弃权", "☐甲一 ☑弃权", "☑甲一 ☑弃权")]
+    ['甲一', '弃权', '甲一、弃权']
     """
     before, *boxed = BOX.split(text)
     names = [name.strip().rstrip("、，,;；") for name in boxed[1::2]]
     bullets = "□" in text and "☑" not in text  # they may stand before those who were chosen
-    if before.strip() or not names or bullets or {find_person(name, keys) for name in names} != {*keys.values()}:
+    people = {find_person(name, keys) for name in names if not ABSTAINED.fullmatch(name)}
+    if before.strip() or not names or bullets or people != {*keys.values()}:
         return text
     return "、".join(name for box, name in zip(boxed[::2], names, strict=True) if box == "☑") or "无"
 
@@ -125,7 +128,7 @@ def names_in(cells: Iterable[str]) -> list[str]:
     parts = {part.strip() for text in texts for part in signs.split(text) if 0 < len(part.strip()) <= 40}
     # Two words are two people where either stands alone elsewhere.
     pairs = {part: words for part in parts if _are_two(words := _BETWEEN.split(part), parts)}
-    found = {name for part in parts for name in pairs.get(part, [part])}
+    found = {name for part in parts for name in pairs.get(part, [part]) if not ABSTAINED.fullmatch(name)}
     known = {name for name in found if is_likely_name(name)}
     return sorted({name for text in found for name in _unglued(text, known)})
 

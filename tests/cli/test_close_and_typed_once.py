@@ -8,7 +8,7 @@ import pytest
 
 from building import a_contest, a_count, an_election, collected_as
 from tally.counting.canvass import Pile, canvass_counts
-from tally.documents.screen import result_table
+from tally.documents.screens.screen import result_table
 from tally.messages import translator
 from tally.records.record import make_record
 

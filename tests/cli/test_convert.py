@@ -19,7 +19,7 @@ import pytest
 from building import NAMES, TEN, a_folder, a_whole_folder, a_workbook, ballot_rows
 from running import tally
 from tables import table
-from tally.documents.ballot_table import copy_columns
+from tally.documents.entries.ballot_table import copy_columns
 from tally.domain.problem import Problems
 from tally.folder.election import read_election
 from tally.records.count_election import count_election

@@ -10,7 +10,7 @@ import pytest
 
 from building import a_workbook
 from running import tally
-from tally.documents.collection_words import void_reasons
+from tally.documents.words.collection_words import void_reasons
 from tally.messages import translator
 from voting import NAMES, an_election_folder, vote
 

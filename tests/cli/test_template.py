@@ -12,7 +12,7 @@ from openpyxl import Workbook, load_workbook
 from building import HEADER, NAMES, TEN, a_folder, ballot_rows
 from office import needs_office, saved_as
 from running import tally
-from tally.documents.entry_workbook import entry_workbook
+from tally.documents.entries.entry_workbook import entry_workbook
 from tally.folder.election import read_election
 from tally.records.count_election import count_election
 

@@ -10,7 +10,7 @@ import pytest
 from building import a_contest, an_election, ballot_rows
 from refuse.layouts import NAMES, matrix
 from refuse.test_beside_the_marks import form, read, told
-from tally.documents.entry_cover import add_cover
+from tally.documents.entries.entry_cover import add_cover
 
 
 @pytest.mark.parametrize("title", ["本表录的是不赞成票", "注：只录反对票", "党委委员选票（应选2名）", "实到150人"])

@@ -16,7 +16,7 @@ import tally as library
 from building import HEADER, SHARED, a_folder, a_workbook
 from exporting import results_read, votes_read
 from running import tally
-from tally.documents import cast_vote_records, election_results, figures
+from tally.documents.exports import cast_vote_records, election_results, figures
 from tally.records.understood import as_csv, piles_as_counted, piles_as_read
 
 pytestmark = pytest.mark.long

@@ -14,8 +14,8 @@ from openpyxl.styles import Alignment
 
 from building import a_whole_folder, a_workbook
 from running import tally
-from tally.documents.own_claims import false_claims
 from tally.documents.read_alike import Alike, read_alike
+from tally.documents.reprinted.own_claims import false_claims
 from tally.handover.free_words import free_words
 from tally.records import journal
 from tally.records.printed.paper_index import note_papers

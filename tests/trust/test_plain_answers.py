@@ -11,7 +11,7 @@ from PIL import Image
 
 from building import a_whole_folder
 from running import tally
-from tally.documents.own_looks import unusual_looks
+from tally.documents.reprinted.own_looks import unusual_looks
 from tally.sheets.shown.appearance import in_words
 from trust.test_answers import ANNOUNCEMENT, announce
 

@@ -153,7 +153,7 @@ def test_papers_that_an_earlier_program_printed_are_still_good(town: Path, monke
     paper = out / "D12-当选名单.txt"
     monkeypatch.setattr("tally.documents.papers.render", lambda *_: b"other words")
     assert {one.code for one in papers_not_ours(record, out, town, out)} == {"T693"}
-    monkeypatch.setattr("tally.documents.sealed_earlier.edition", lambda: "a later one")
+    monkeypatch.setattr("tally.documents.reprinted.sealed_earlier.edition", lambda: "a later one")
     assert {one.code for one in papers_not_ours(record, out, town, out)} == {"T859"}
     paper.write_text(paper.read_text("utf-8").replace("丙", "丁"), "utf-8")
     assert {one.code for one in papers_not_ours(record, out, town, out)} == {"T859", "T693"}
@@ -172,7 +172,7 @@ def test_a_hash_changed_on_the_sealing_record_is_told_by_any_edition(
 ) -> None:
     record, out = read_record(town / "out" / "result.json"), town / "out"
     paper = next(out.glob("D16*.txt"))
-    monkeypatch.setattr("tally.documents.sealed_earlier.edition", lambda: "a later one")
+    monkeypatch.setattr("tally.documents.reprinted.sealed_earlier.edition", lambda: "a later one")
     paper.write_text(paper.read_text("utf-8").replace("封存地点", "封存的地点"), "utf-8")
     assert {one.code for one in papers_not_ours(record, out, town, out)} == {"T859"}
     paper.write_text(paper.read_text("utf-8").replace("校验值：", "校验值：0", 1), "utf-8")

@@ -18,7 +18,7 @@ from openpyxl.styles import Border, Font, PatternFill, Side
 from openpyxl.worksheet.table import Table
 
 from refuse.sheets_of_other_formats import Formula, an_ods
-from tally.documents.own_claims import false_claims
+from tally.documents.reprinted.own_claims import false_claims
 from tally.records.left_by_programs import is_left_by_a_program
 from tally.records.published import recount
 from tally.records.resaved.saved_again import changed_since

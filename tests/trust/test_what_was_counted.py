@@ -167,7 +167,7 @@ def test_no_version_excuses_other_votes_and_the_code_tells_who_is_elected(
 ) -> None:
     announce(town := a_whole_folder(tmp_path), A)
     assert "党委委员：甲一10票、乙二9票、丙三7票" in said(town, code(town))
-    monkeypatch.setattr("tally.documents.printed_again.is_of_another_version", lambda *_: True)
+    monkeypatch.setattr("tally.documents.reprinted.printed_again.is_of_another_version", lambda *_: True)
     record, out, true = read_record(town / "out/result.json"), town / "out", paper(town)
     for old, new, found in (("不是这次的结果", "不算", "T859"), ("丙三7票", "丁四7票", "T693")):
         (town / ANNOUNCEMENT).write_text(true.replace(old, new), "utf-8")

@@ -24,8 +24,8 @@ from running import tally
 from tally.counting.doubtful import waiting_ballots
 from tally.counting.kernel import count
 from tally.counting.seen_numbers import Numbers, doubles
-from tally.documents.blocks import Code, Paper, Table, read
-from tally.documents.plain import as_markdown, as_text
+from tally.documents.formats.blocks import Code, Paper, Table, read
+from tally.documents.formats.plain import as_markdown, as_text
 from tally.domain.problem import Problems
 from tally.folder.election import read_election
 from tally.records.comparing.differences import differences

@@ -18,7 +18,8 @@ from wcwidth import wcswidth
 
 from building import NAMES, a_folder, a_workbook, ballot_rows
 from tally.api import count, load
-from tally.documents.blocks import (
+from tally.documents.entries.entry_workbook import entry_workbook
+from tally.documents.formats.blocks import (
     Block,
     Cell,
     Code,
@@ -32,15 +33,14 @@ from tally.documents.blocks import (
     read,
     stays,
 )
-from tally.documents.entry_workbook import entry_workbook
-from tally.documents.excel import as_workbook
+from tally.documents.formats.excel import as_workbook
+from tally.documents.formats.pdf import as_pdf
+from tally.documents.formats.plain import as_markdown, as_text
+from tally.documents.formats.web import as_html
+from tally.documents.formats.word import as_word
 from tally.documents.papers import render_all
-from tally.documents.pdf import as_pdf
 from tally.documents.pictures import pictures
-from tally.documents.plain import as_markdown, as_text
 from tally.documents.printed_sheets import rule
-from tally.documents.web import as_html
-from tally.documents.word import as_word
 from tally.records.opening import opening_record
 
 PDFTOTEXT = shutil.which("pdftotext")

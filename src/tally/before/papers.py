@@ -6,9 +6,9 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from tally.before.privacy import hidden_sentence
-from tally.documents.date_words import day
 from tally.documents.paper_kinds import in_chinese
 from tally.documents.papers import File, print_paper
+from tally.documents.words.date_words import day
 from tally.domain.message import Translate, say
 
 Record = Mapping[str, Any]

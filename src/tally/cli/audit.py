@@ -65,7 +65,7 @@ def command(
     if check and not seed:
         raise MisuseError(say("要和 --seed 一起写"), "--check")
     from tally.counting.canvass import canvass
-    from tally.documents.explain_change import distances
+    from tally.documents.explaining.explain_change import distances
     from tally.domain.problem import error, refuse
     from tally.records.afterwards.after_the_count import replaced_since
     from tally.records.as_recorded import as_recorded
@@ -118,8 +118,8 @@ def command(
             console.show(line)
     refuse(unnumbered)  # the distances need no numbers
     if seed and any(plan.draws for plan in made):
-        from tally.documents.audit_sheet import sample_workbook
-        from tally.documents.ballot_sheets import write_new
+        from tally.documents.entries.audit_sheet import sample_workbook
+        from tally.documents.entries.ballot_sheets import write_new
         from tally.records.atomic import SEAL
 
         beside = Path() if (path.parent / SEAL).exists() else path.parent
@@ -146,8 +146,8 @@ def _limit(text: str, option: str = "--risk") -> Fraction:
 def _plan(plan: Plan, changes: Sequence[Reach], content: dict[str, Any], limit: Fraction, console: Console) -> str:
     from tabulate import tabulate
 
-    from tally.documents.closeness import closeness
-    from tally.documents.explain_change import MEANING
+    from tally.documents.explaining.explain_change import MEANING
+    from tally.documents.words.closeness import closeness
 
     kept = next(contest for contest in content["contests"] if contest["id"] == plan.contest.id)
     rows = [

@@ -36,14 +36,14 @@ def command(
     """
     if out is not None and Path(out).suffix.lower() not in (".xlsx", ".csv"):
         raise MisuseError(say("要写成 {endings}", endings=(".xlsx", ".csv")), "--out")
-    from tally.documents import candidate_list
+    from tally.documents.screens import candidate_list
     from tally.folder.election import read_election
     from tally.folder.location import find_election
 
     read = read_election(find_election(election, ballots[0] if ballots else None))
     console.tell((*read.remarks, *candidate_list.unprintable(read), *_column_order(read, ballots)))
     if out is not None:
-        from tally.documents.ballot_sheets import write_new
+        from tally.documents.entries.ballot_sheets import write_new
 
         write_new(Path(out), candidate_list.as_file(read.contests, Path(out).suffix.lower()))
     if console.as_json:

@@ -33,8 +33,8 @@ def command(
     例：tally convert ballots.xlsx#党委委员 党委委员.parquet
         tally convert ballots.xlsx 文件夹/
     """
-    from tally.documents.ballot_sheets import in_place_of_no_entry
-    from tally.documents.ballot_table import WRITTEN, copy_columns, refuse_another_pile, tables_of, write_table
+    from tally.documents.entries.ballot_sheets import in_place_of_no_entry
+    from tally.documents.entries.ballot_table import WRITTEN, copy_columns, refuse_another_pile, tables_of, write_table
     from tally.folder.election import read_election
     from tally.folder.location import find_election
     from tally.records import compared_files, journal

@@ -70,7 +70,7 @@ def command(
     else:
         console.show(text)
     if out:
-        from tally.documents.ballot_sheets import write_new
+        from tally.documents.entries.ballot_sheets import write_new
 
         write_new(Path(out), text.encode("utf-8"))
         console.wrote(out)

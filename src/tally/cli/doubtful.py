@@ -31,7 +31,7 @@ def command(
 
     裁定写在 rulings.toml 或录入表的“裁定”一页，再运行 tally count。
     """
-    from tally.documents.doubtful import ContestInDoubt, as_json, blank_rulings, on_screen
+    from tally.documents.explaining.doubtful import ContestInDoubt, as_json, blank_rulings, on_screen
     from tally.domain.outcome import TO_CONFIRM
     from tally.folder.election import read_election
     from tally.folder.location import find_election

@@ -12,7 +12,7 @@ from tally.cli.usage import MisuseError
 from tally.domain.message import say
 
 if TYPE_CHECKING:
-    from tally.documents.explain_person import Explanation
+    from tally.documents.explaining.explain_person import Explanation
 
 Name = Annotated[str | None, typer.Argument(metavar="NAME", help="候选人或另选他人的姓名", show_default=False)]
 Ballot = Annotated[
@@ -59,7 +59,7 @@ def command(
     read = read_handed_on(file)
     book = rule_book(read)
     if rule is not None:
-        from tally.documents.explain_rule import explain_rule
+        from tally.documents.explaining.explain_rule import explain_rule
 
         counted = read_record(path) if path.is_file() else None
         current = counted is not None and not any(unchanged_problems(read, counted["inputs"]))
@@ -67,11 +67,11 @@ def command(
         return
     record = read_record(path)
     refuse(unchanged_problems(read, record["inputs"]))
-    from tally.documents.explain_ballot import explain_ballot, refuse_unknown_contest
+    from tally.documents.explaining.explain_ballot import explain_ballot, refuse_unknown_contest
 
     refuse_unknown_contest(read, contest or "")
     if name is not None:
-        from tally.documents.explain_person import explain_person
+        from tally.documents.explaining.explain_person import explain_person
         from tally.records.afterwards.after_the_count import ballots_changed
 
         console.tell(ballots_changed(record, read.folder))
@@ -86,7 +86,7 @@ def command(
         _say(console, explain_ballot(record, read, book, again, ballot, contest or ""))
         return
     from tally.counting.canvass import canvass
-    from tally.documents.explain_change import explain_change
+    from tally.documents.explaining.explain_change import explain_change
 
     _say(console, explain_change(canvass(read, again.piles), again.batches, record, contest or ""))
 

@@ -39,7 +39,7 @@ def command(
     wanted = {name.strip() for name in format_.split(",") if name.strip()}
     if not wanted or wanted - set(FORMATS):
         raise MisuseError(say("只能是 {choices}", choices=FORMATS), "--format")
-    from tally.documents.export import exported
+    from tally.documents.exports.export import exported
     from tally.documents.sources import election_folder, foreign_record
     from tally.records import journal, understood
     from tally.records.afterwards.after_the_count import ballots_changed, replaced_since

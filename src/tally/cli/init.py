@@ -19,7 +19,7 @@ from tally.domain.problem import refuse
 
 if TYPE_CHECKING:
     from tally.cli.ballots_alone import BallotsAlone
-    from tally.documents.scaffold import NewElection
+    from tally.documents.folders.scaffold import NewElection
     from tally.domain.election import Contest
     from tally.sheets.paths import SheetPath
 
@@ -77,7 +77,7 @@ def command(
     from tally.cli.ballots_alone import Line, ballots_alone
     from tally.cli.typed_option import with_typed
     from tally.desk.starter import write_starter
-    from tally.documents.scaffold import scaffold, write_scaffold
+    from tally.documents.folders.scaffold import scaffold, write_scaffold
     from tally.domain.bodies import BODIES
     from tally.records.beside.superseded import note_made
 
@@ -205,7 +205,7 @@ def _asked(
     ballots: int | None,
 ) -> NewElection:
     """Return names and numbers: those given, those asked for, else what the folder's name and the ballots tell."""
-    from tally.documents.scaffold import NewElection, party_unit, titles
+    from tally.documents.folders.scaffold import NewElection, party_unit, titles
 
     asking = can_ask(console)
     unit = party_unit(directory.absolute().name)

@@ -47,8 +47,9 @@ def command(
     from tally.ballots.files.paths import find_any_files
     from tally.ballots.inspection.files_seen import inspect_file
     from tally.counting.inspected import inspect_files
-    from tally.documents import election_draft, inspection_page
-    from tally.documents.scaffold import write_scaffold
+    from tally.documents.folders import election_draft
+    from tally.documents.folders.scaffold import write_scaffold
+    from tally.documents.screens import inspection_page
 
     read = _election(election, files) if draft is None else None
     targets, problems = find_any_files(files)

@@ -10,7 +10,7 @@ from pathlib import Path
 
 from tally.cli.ballots_alone import BallotsAlone
 from tally.counting.trial import trial_election
-from tally.documents.scaffold import NewElection
+from tally.documents.folders.scaffold import NewElection
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems
 from tally.records.afterwards.second_thoughts import not_counted

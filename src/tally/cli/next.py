@@ -43,8 +43,8 @@ def command(
     例：tally next --out next
         tally next my-congress/out/result.json --out next
     """
-    from tally.documents.following_votes import prepare_votes
-    from tally.documents.next_folder import headline
+    from tally.documents.folders.following_votes import prepare_votes
+    from tally.documents.folders.next_folder import headline
     from tally.folder.location import find_election
     from tally.records.store import FILE
 
@@ -77,7 +77,7 @@ def _attendance_to_write(following: Sequence[NextElection]) -> Message:
 
 
 def _as_json(next_election: NextElection, directory: Path, code: str, console: Console) -> dict[str, Any]:
-    from tally.documents.next_folder import headline
+    from tally.documents.folders.next_folder import headline
 
     return {
         "folder": (directory / next_election.folder).as_posix(),

@@ -53,8 +53,8 @@ def command(
         raise MisuseError(say("要写成 {endings}", endings=".xlsx"), "--out")
     from tally.ballots.files.left_out import rival_sheets
     from tally.ballots.files.paths import open_elsewhere
-    from tally.documents import reconciliation
-    from tally.documents.ballot_sheets import write_new
+    from tally.documents.entries import reconciliation
+    from tally.documents.entries.ballot_sheets import write_new
     from tally.double_entry.compare import compare
     from tally.double_entry.copied_entry import copied_files, of_one_origin
     from tally.double_entry.entry import read_entries

@@ -44,7 +44,7 @@ def command(
     if check is not None:
         _check(path, check, console)
         return
-    from tally.documents.rehearsal_folder import write_rehearsal
+    from tally.documents.folders.rehearsal_folder import write_rehearsal
 
     folder = Path(out or "")
     if folder.exists() and any(folder.iterdir()):
@@ -70,7 +70,7 @@ def command(
 
 
 def _check(path: Path, typed: str, console: Console) -> None:
-    from tally.documents.rehearsal_folder import EXPECTED
+    from tally.documents.folders.rehearsal_folder import EXPECTED
     from tally.folder.election import read_election
     from tally.records import journal
     from tally.records.count_election import count_election

@@ -59,7 +59,7 @@ def command(
     from tally.documents.paper_kinds import CODES
     from tally.documents.papers import FORMATS
     from tally.documents.pictures import PICTURES, pictures
-    from tally.documents.print_list import file_list, to_print
+    from tally.documents.screens.print_list import file_list, to_print
     from tally.documents.sources import (
         OUT,
         election_folder,

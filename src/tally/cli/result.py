@@ -54,7 +54,7 @@ def leave(
         for sentence in look_first(canvass, thoughts) if record["entry"] == "single" else ():
             console.note(sentence)
     else:
-        from tally.documents.screen import result_table
+        from tally.documents.screens.screen import result_table
 
         if not console.quiet:
             console.show(result_table(record, console.translate, look_first(canvass, thoughts, whole=console.verbose)))
@@ -75,7 +75,7 @@ def leave(
 def _despite_two_entries(canvass: Canvass, record: Mapping[str, Any], said: Sequence[Problem]) -> list[Message]:
     """Return what agreement does not prove. Two typists who go by position agree on a wrong order; and a second entry
     that may be a copy must not take away what a single one would be told."""
-    from tally.documents.screen import close_seats
+    from tally.documents.screens.screen import close_seats
     from tally.double_entry.copied_entry import of_one_origin
     from tally.records.questions.look_first import contrary_ballots, look_first
     from tally.records.questions.other_readings import printed_as_listed

@@ -80,7 +80,7 @@ def command(
 
 
 def _check(folder: Path, path: Path, public: str | None, console: Console) -> None:
-    from tally.documents.sealed_folder import seal_findings
+    from tally.documents.reprinted.sealed_folder import seal_findings
     from tally.handover.election_papers import papers_not_ours
     from tally.records import journal
     from tally.records.corrected.put_back import put_back

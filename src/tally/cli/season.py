@@ -33,7 +33,7 @@ def count_all(console: Console, root: Path, second: str | None, resume: bool, ou
     from dataclasses import replace
 
     from tally.counting.piles import Progress
-    from tally.documents.season import season_parquet, season_table, season_workbook
+    from tally.documents.screens.season import season_parquet, season_table, season_workbook
     from tally.records.atomic import write_together
     from tally.records.seasons.season import count_season
 
@@ -46,7 +46,7 @@ def count_all(console: Console, root: Path, second: str | None, resume: bool, ou
         sys.stderr.write(console.text(say("已中断。计完的选举目录已有记录，加 --resume 接着计。")) + "\n")
         raise typer.Exit(130) from None
     if console.as_json:
-        from tally.documents.season import season_rows
+        from tally.documents.screens.season import season_rows
 
         console.show_json(season_rows(season))
     elif not console.quiet:

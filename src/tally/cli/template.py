@@ -35,8 +35,8 @@ def command(
     """
     if out is not None and Path(out).suffix.lower() != ".xlsx":
         raise MisuseError(say("要写成 {endings}", endings=".xlsx"), "--out")
-    from tally.documents.ballot_sheets import write_new
-    from tally.documents.entry_workbook import entry_workbook, left_out
+    from tally.documents.entries.ballot_sheets import write_new
+    from tally.documents.entries.entry_workbook import entry_workbook, left_out
     from tally.folder.election import read_election
     from tally.folder.location import find_election
 

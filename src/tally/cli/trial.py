@@ -51,7 +51,7 @@ def try_count(
     `no_election` is what finding an election came to: said where the files hold no ballots either.
     """
     from tally.counting.trial import trial_election
-    from tally.documents.trial_page import trial_page
+    from tally.documents.screens.trial_page import trial_page
     from tally.names.unlike_names import unlike_names
     from tally.records.afterwards.second_thoughts import second_thoughts
     from tally.records.beside.other_files import among_teams, slips_beside

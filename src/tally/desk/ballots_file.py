@@ -15,8 +15,8 @@ from tally.desk.entry_log import SUFFIX
 from tally.desk.scanned import scanned_ballots
 from tally.desk.typed import Form, TypedBallot, rows
 from tally.desk.typing_doubts import typing_doubts
-from tally.documents.entry_workbook import entry_workbook
-from tally.documents.reconciliation import agreed_entry
+from tally.documents.entries.entry_workbook import entry_workbook
+from tally.documents.entries.reconciliation import agreed_entry
 from tally.domain.election import Contest, Election, InputFile
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error, refuse, warning

@@ -23,7 +23,7 @@ from tally.desk.shift import stories
 from tally.desk.spellings import with_its_ballots
 from tally.desk.wire import as_sent
 from tally.documents.context import view
-from tally.documents.screen import rulings_followed, to_check
+from tally.documents.screens.screen import rulings_followed, to_check
 from tally.documents.sources import OUT
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, Severity, error

@@ -10,7 +10,7 @@ from tally.desk.announcement import last_record
 from tally.desk.desk import FIRST, SECOND
 from tally.desk.outdated import is_outdated
 from tally.desk.scanned import open_boxes, scanned_ballots
-from tally.documents.sentences import figure
+from tally.documents.words.sentences import figure
 from tally.domain.frozen import frozen
 from tally.domain.message import NOTHING, Message, say
 from tally.domain.problem import Problem, error

@@ -5,7 +5,14 @@ from __future__ import annotations
 from collections.abc import Container, Iterator, Sequence
 
 from tally.counting.doubtful import Reason, Waiting
-from tally.documents.doubtful import OF_ANY_NAME, WORDS, ContestInDoubt, effect_of, read_as_words, readings_of
+from tally.documents.explaining.doubtful import (
+    OF_ANY_NAME,
+    WORDS,
+    ContestInDoubt,
+    effect_of,
+    read_as_words,
+    readings_of,
+)
 from tally.domain.election import Election
 from tally.domain.frozen import frozen
 from tally.domain.legend import Mark

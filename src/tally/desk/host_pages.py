@@ -16,9 +16,9 @@ from tally.desk.new_election import make, questions, suggested
 from tally.desk.people_form import fingerprint, sheet_of, write_people
 from tally.desk.respelling import respell, respelt
 from tally.desk.starter import write_starter
-from tally.documents.candidate_list import reasons
-from tally.documents.page import qr_svg
+from tally.documents.formats.page import qr_svg
 from tally.documents.paper_kinds import PAPERS
+from tally.documents.screens.candidate_list import reasons
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems, error, refuse
 from tally.folder.election import FILE

@@ -10,7 +10,7 @@ from pathlib import Path
 
 from tally.desk.answers import Answers
 from tally.desk.settings_form import Question, number_in
-from tally.documents.scaffold import NewElection, party_unit, scaffold, titles, write_scaffold
+from tally.documents.folders.scaffold import NewElection, party_unit, scaffold, titles, write_scaffold
 from tally.domain.bodies import BODIES
 from tally.domain.message import Translate, say
 from tally.domain.problem import error, refuse

@@ -16,7 +16,7 @@ from tally.desk.outdated import count_again
 from tally.desk.prepared_votes import FOLDER, follow_the_correction, obsolete, prepared
 from tally.desk.settings_form import document_of
 from tally.desk.starter import PROGRAM, write_starter
-from tally.documents.next_folder import purpose
+from tally.documents.folders.next_folder import purpose
 from tally.documents.sources import OUT
 from tally.domain.kinds import Stage
 from tally.domain.message import Message, say
@@ -68,7 +68,7 @@ class NextPages:
 
     def prepare(self, request: Request, answers: Answers) -> Response:
         """Write their folders; raises `Problems` while something of the count is not settled."""
-        from tally.documents.following_votes import prepare_votes  # loads the count's libraries
+        from tally.documents.folders.following_votes import prepare_votes  # loads the count's libraries
 
         home, record = self.desk.folder, last_record(self.desk.folder)
         refuse(count_again(self.desk, record))

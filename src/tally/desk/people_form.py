@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from tally.desk.answers import Answers
-from tally.documents.scaffold import candidate_headings
+from tally.documents.folders.scaffold import candidate_headings
 from tally.documents.workbooks import keep_text
 from tally.domain.frozen import frozen
 from tally.records.atomic import replaced_atomically

@@ -19,8 +19,8 @@ from tally.desk.scanned import open_boxes, picture_of, scanned_ballots
 from tally.desk.typed import signs_of
 from tally.desk.typed_piles import typed_in_doubt
 from tally.desk.wire import known_names
-from tally.documents.doubtful import WORDS as READINGS
-from tally.documents.doubtful import ContestInDoubt
+from tally.documents.explaining.doubtful import WORDS as READINGS
+from tally.documents.explaining.doubtful import ContestInDoubt
 from tally.domain.legend import Legend
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems, error, errors_among

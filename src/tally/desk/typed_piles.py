@@ -15,7 +15,7 @@ from tally.counting.missing import with_collected
 from tally.counting.rulings import apply_rulings
 from tally.desk.ballots_file import standing
 from tally.desk.typed import Form, TypedBallot, rows
-from tally.documents.doubtful import ContestInDoubt
+from tally.documents.explaining.doubtful import ContestInDoubt
 from tally.domain.ballot import Batch
 from tally.domain.election import Contest, Election
 from tally.domain.problem import refuse

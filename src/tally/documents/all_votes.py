@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 
-from tally.documents import attendance_words, collection_words, date_words, sentences
 from tally.documents.contest_view import heading
 from tally.documents.layout import with_note
-from tally.documents.sentences import Part, Text
+from tally.documents.words import attendance_words, collection_words, date_words, sentences
+from tally.documents.words.sentences import Part, Text
 from tally.domain.frozen import frozen
 from tally.domain.message import NOTHING, Message, say
 

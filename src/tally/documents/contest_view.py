@@ -6,7 +6,8 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from tally.documents import (
+from tally.documents.layout import headed, spread, team_order, with_note
+from tally.documents.words import (
     attendance_words,
     ballot_words,
     collection_words,
@@ -14,10 +15,9 @@ from tally.documents import (
     reservation_words,
     sentences,
 )
-from tally.documents.closeness import closeness
-from tally.documents.code_text import code_text
-from tally.documents.layout import headed, spread, team_order, with_note
-from tally.documents.sentences import Figure, Part, Text, figure
+from tally.documents.words.closeness import closeness
+from tally.documents.words.code_text import code_text
+from tally.documents.words.sentences import Figure, Part, Text, figure
 from tally.domain.check_code import ballot_code
 from tally.domain.frozen import frozen
 from tally.domain.message import NOTHING, say

@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from tally.documents import attendance_words, date_words, reservation_words, sentences
 from tally.documents.all_votes import STAGES, BodyView, VoteView, body_view, is_plenary, vote_views
-from tally.documents.ballot_words import ballot_layout
 from tally.documents.contest_view import ContestView, contest_view
-from tally.documents.election_method import clauses, marking, signs_as_read
 from tally.documents.layout import spread
-from tally.documents.sentences import Figure, Part, Text
+from tally.documents.words import attendance_words, date_words, reservation_words, sentences
+from tally.documents.words.ballot_words import ballot_layout
+from tally.documents.words.election_method import clauses, marking, signs_as_read
+from tally.documents.words.sentences import Figure, Part, Text
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, Translate, say
 from tally.domain.moment import shown

@@ -16,7 +16,7 @@ from xml.etree.ElementTree import Element, ParseError, fromstring
 from zipfile import ZipFile
 
 from tally.documents.packing import without_times
-from tally.documents.sentences import BLANK
+from tally.documents.words.sentences import BLANK
 from tally.domain.installed import installing
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems, error

@@ -1,8 +1,8 @@
 """Every paper of an election by its number (D3 候选人名册 … D19 代表选举情况报告): what it is and when it is made.
 
-**A new paper** is a template `templates/papers/NAME.xml` in the markup of `tally.documents.blocks` and one line in
-`PAPERS`: help, guide and expected papers follow. It sees `paper` (`tally.documents.context.View`) and, where there is
-one for each contest, `contest`.
+**A new paper** is a template `templates/papers/NAME.xml` in the markup of `tally.documents.formats.blocks` and one
+line in `PAPERS`: help, guide and expected papers follow. It sees `paper` (`tally.documents.context.View`) and, where
+there is one for each contest, `contest`.
 """
 
 from __future__ import annotations

@@ -9,14 +9,14 @@ from html import unescape
 from pathlib import Path
 from typing import Any
 
-from tally.documents.blocks import NUMBERED_ALONE, Block, Paper, Title, read
 from tally.documents.contest_view import ContestView
 from tally.documents.context import View, view
-from tally.documents.election_method import names_as_read
-from tally.documents.outcome_words import outcome
+from tally.documents.formats.blocks import NUMBERED_ALONE, Block, Paper, Title, read
 from tally.documents.own_templates import fill, own_template, refuse_written_names, with_result
 from tally.documents.paper_kinds import PAPERS, PaperKind, file_name, of_office
 from tally.documents.templates import environment
+from tally.documents.words.election_method import names_as_read
+from tally.documents.words.outcome_words import outcome
 from tally.domain.frozen import frozen
 from tally.domain.message import Translate, say
 from tally.domain.problem import Problems, error
@@ -234,27 +234,27 @@ def render(paper: Paper, extension: str, font: Path | None = None) -> bytes:
     """Return a paper in one format; only that format's library is loaded."""
     match extension:
         case "txt":
-            from tally.documents.plain import as_text
+            from tally.documents.formats.plain import as_text
 
             return as_text(paper).encode("utf-8")
         case "md":
-            from tally.documents.plain import as_markdown
+            from tally.documents.formats.plain import as_markdown
 
             return as_markdown(paper).encode("utf-8")
         case "html":
-            from tally.documents.web import as_html
+            from tally.documents.formats.web import as_html
 
             return as_html(paper).encode("utf-8")
         case "docx":
-            from tally.documents.word import as_word
+            from tally.documents.formats.word import as_word
 
             return as_word(paper)
         case "xlsx":
-            from tally.documents.excel import as_workbook
+            from tally.documents.formats.excel import as_workbook
 
             return as_workbook(paper)
         case "pdf":
-            from tally.documents.pdf import as_pdf
+            from tally.documents.formats.pdf import as_pdf
 
             return as_pdf(paper, font)
     raise ValueError(extension)

@@ -35,7 +35,7 @@ def pictures(record: Mapping[str, Any], kinds: Sequence[str], translate: Transla
             if "svg" in kinds:
                 files.append((f"{before}chart-{contest.id}.svg", drawn.encode("utf-8")))
             if "png" in kinds:
-                from tally.documents.pdf import compile_page
+                from tally.documents.formats.pdf import compile_page
 
                 data = {"svg": drawn}
                 files.append((f"{before}chart-{contest.id}.png", compile_page("picture.typ", data, "png", "png", font)))

@@ -8,9 +8,9 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
-from tally.documents import reservation_words
 from tally.documents.fonts import coverage_problems
 from tally.documents.paper_kinds import BEFORE_THE_COUNT, BEFORE_THE_VOTE
+from tally.documents.words import reservation_words
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.placeholders import is_unnamed_sheet, unfilled

@@ -9,10 +9,10 @@ from html import unescape
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from tally.documents.attendance_words import reached
-from tally.documents.date_words import day, moment, period
 from tally.documents.layout import close_up, headed, spread, title_lines
-from tally.documents.sentences import BLANK
+from tally.documents.words.attendance_words import reached
+from tally.documents.words.date_words import day, moment, period
+from tally.documents.words.sentences import BLANK
 from tally.domain.message import Message, Translate
 from tally.domain.numerals import ordinal
 from tally.domain.percent import decimal, percent

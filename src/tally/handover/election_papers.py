@@ -52,9 +52,11 @@ def beside_the_count(out: Path, record: Record, *, superseded: bool = False) -> 
 def papers_not_ours(record: Record, folder: Path, root: Path, out: Path) -> list[Problem]:
     """Return a problem for each paper in a record's `folder` that is not as the program prints it, from that record or
     from another one of the same meeting in `out`, as `changed_papers` does."""
-    from tally.documents.printed_again import changed_papers  # loads every reader of ballots, which printing needs not
-    from tally.documents.reprint import reprinted
-    from tally.documents.sealed_earlier import OF_CORRECTIONS
+    from tally.documents.reprinted.printed_again import (
+        changed_papers,  # loads every reader of ballots, which printing needs not
+    )
+    from tally.documents.reprinted.reprint import reprinted
+    from tally.documents.reprinted.sealed_earlier import OF_CORRECTIONS
     from tally.records.sealed.printed_values import replaced_codes
 
     forms = [form for form in FORMATS if any(folder.glob(f"*.{form}"))]

@@ -10,7 +10,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 from typing import Any
 from unicodedata import normalize
 
-from tally.documents.election_method import signs_as_read
+from tally.documents.words.election_method import signs_as_read
 from tally.domain.legend import L1
 from tally.domain.message import say
 from tally.domain.problem import Problem, info, place

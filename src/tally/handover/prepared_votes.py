@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from contextlib import suppress
 from pathlib import Path
 
-from tally.documents.next_folder import next_folders
+from tally.documents.folders.next_folder import next_folders
 from tally.documents.read_alike import Alike, read_alike
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, warning

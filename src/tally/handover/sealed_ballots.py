@@ -18,7 +18,7 @@ from typing import Any, TypeVar
 
 from tally.ballots.ballot_columns import NUMBER_HEADING, VOID_HEADING
 from tally.ballots.ballot_file import no_such_sheet
-from tally.documents import proof
+from tally.documents.exports import proof
 from tally.domain.election import Election
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, say

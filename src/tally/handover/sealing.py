@@ -6,13 +6,13 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from tally.documents.other_names import what_it_is
+from tally.documents.exports.proof import write_proof
 from tally.documents.papers import FORMATS, render_all
-from tally.documents.proof import write_proof
-from tally.documents.reprint import code_of, reprinted
-from tally.documents.reservation_words import confirmed
-from tally.documents.sealed_earlier import SEALING_FORMATS
+from tally.documents.reprinted.other_names import what_it_is
+from tally.documents.reprinted.reprint import code_of, reprinted
+from tally.documents.reprinted.sealed_earlier import SEALING_FORMATS
 from tally.documents.sources import font_file
+from tally.documents.words.reservation_words import confirmed
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, error, refuse

@@ -8,8 +8,8 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
-from tally.documents.proof import FILE as PROOF
-from tally.documents.proof import changed_cells, other_looks
+from tally.documents.exports.proof import FILE as PROOF
+from tally.documents.exports.proof import changed_cells, other_looks
 from tally.domain.message import say
 from tally.domain.problem import Problems, errors_among
 from tally.folder.election import FILE as ELECTION

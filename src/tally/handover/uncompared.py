@@ -12,10 +12,10 @@ from pathlib import Path
 from typing import Any
 
 from tally.before.record import is_consulted, read_consulted
-from tally.documents.printed_again import WRITTEN
 from tally.documents.read_alike import Alike, read_alike
-from tally.documents.reprint import reprinted
-from tally.documents.sealed_earlier import SEALING
+from tally.documents.reprinted.printed_again import WRITTEN
+from tally.documents.reprinted.reprint import reprinted
+from tally.documents.reprinted.sealed_earlier import SEALING
 from tally.domain.installed import edition
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, info, warning

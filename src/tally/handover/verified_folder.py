@@ -9,7 +9,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
-from tally.documents.sealed_folder import script_findings, seal_findings
+from tally.documents.reprinted.sealed_folder import script_findings, seal_findings
 from tally.domain.command_line import argument
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, Severity, error, errors_among, info, refuse, warning

@@ -12,7 +12,7 @@ from tally.ballots.ballot_file import SCANNED_PAGES
 from tally.ballots.headings import COVER, NEVER_READ
 from tally.ballots.rulings.rulings_file import FILE, open_lines, read_rulings
 from tally.ballots.rulings.rulings_file import SHEET as RULINGS
-from tally.documents.ballot_sheets import sheet_title
+from tally.documents.entries.ballot_sheets import sheet_title
 from tally.domain.election import Contest, Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error, refuse, warning

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 from typing import Any
 
-from tally.documents.blocks import Block, Table
+from tally.documents.formats.blocks import Block, Table
 from tally.documents.papers import ballots_as_laid_out, print_papers
 from tally.domain.message import say
 from tally.domain.problem import Problems, error

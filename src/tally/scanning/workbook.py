@@ -17,7 +17,7 @@ from tally.ballots.remarks import BLANK_BALLOT
 from tally.ballots.rulings.rulings_file import PICTURE, UNSURE
 from tally.ballots.rulings.rulings_file import SHEET as RULINGS
 from tally.counting.twice.scanned_twice import FILE, OFFICE, PAGE, SAME_STROKES
-from tally.documents.entry_workbook import open_entry
+from tally.documents.entries.entry_workbook import open_entry
 from tally.documents.workbooks import fit, keep_text, workbook_bytes
 from tally.domain.election import Contest, Election
 from tally.domain.frozen import frozen

@@ -1,0 +1,1 @@
+"""Workbooks that people type ballots into, and ballots written in another format."""

@@ -1,0 +1,1 @@
+"""Whether what lies beside a record is what it says: all is printed again and compared."""

@@ -1,0 +1,1 @@
+"""What papers and the screen say, sentence by sentence, subject by subject."""

@@ -14,6 +14,7 @@ from PIL import Image, ImageDraw
 
 from building import a_folder, a_workbook
 from drawn_ballots import MM, Blank, blank_ballots
+from office import needs_office, saved_as
 from running import Run, tally
 from scanning import scanned
 from tally.documents import fonts
@@ -95,6 +96,18 @@ def test_a_ballot_that_was_edited_under_its_code(tmp_path: Path, printed: tuple[
         scanned(blank, {}, seed).save(town / f"{seed}.jpg")
     run = tally("scan", ".", "--collected", 3, cwd=town)
     assert (run.status % 3, "T826" in run.err) == (status, True)
+
+
+@needs_office
+def test_the_same_names_printed_from_word_in_another_face(tmp_path: Path) -> None:
+    town = a_town(tmp_path, (*SIX, "马立春", "白露", "郑小暑"), 7)
+    assert tally("report", "--only", "D6", "--format", "docx", cwd=town).status == 0
+    [printed] = saved_as("pdf", tmp_path, *town.glob("out/D6*.docx")).glob("*.pdf")
+    page = pypdfium2.PdfDocument(printed)[0].render(scale=200 / 72).to_pil().convert("L")
+    for turn in range(3):
+        page.rotate(turn / 4, Image.Resampling.BICUBIC, fillcolor=255).save(town / f"{turn}.jpg", dpi=(200, 200))
+    run = tally("scan", ".", "--collected", 3, cwd=town)
+    assert ("选票3张" in run.out + run.err, "T826" in run.err) == (True, False)
 
 
 def test_a_ballot_of_two_pages_is_said_when_it_is_printed(tmp_path: Path) -> None:

@@ -22,15 +22,19 @@ _LETTER = 2.2  # millimetres: no line of words is lower
 _ROOM = 20  # pixels round a name
 _SIZE = (42, 14)  # pixels of a name, whatever its own size
 SAME_NAME, OTHER_NAME = 0.5, 0.3  # how alike one name is at least, in another face too, and two names are at most
+NOT_EVEN_SHIFTED = 0.45  # how alike two names are at most where one is shifted to fit the other
+_SHIFT = 2  # pixels: another face has its weight elsewhere, and a name is placed by that
 
 
 @frozen
 class Likeness:
     """How like the names wanted those on a sheet are, each in its place, from nought to one; and whether some plainly
-    stand in the places of others. A fold or a stroke spoils single names."""
+    stand in the places of others. A fold or a stroke spoils single names. `nearest` is `own` with each name shifted
+    to where it fits best."""
 
     own: tuple[float, ...] = ()
     moved: bool = False
+    nearest: tuple[float, ...] = ()
 
     @property
     def usual(self) -> float:
@@ -46,7 +50,9 @@ def likeness(seen: Array | None, wanted: Array | None) -> Likeness:
         return Likeness()
     alike = seen @ wanted.T
     own, best = np.diag(alike), alike.max(axis=1)
-    return Likeness(tuple(own.tolist()), int(((best > SAME_NAME) & (best - own > OTHER_NAME)).sum()) > 1)
+    moved = int(((best > SAME_NAME) & (best - own > OTHER_NAME)).sum()) > 1
+    nearest = np.max([(np.roll(seen, by, axis=1) * wanted).sum(axis=1) for by in range(-_SHIFT, _SHIFT + 1)], axis=0)
+    return Likeness(tuple(own.tolist()), moved, tuple(nearest.tolist()))
 
 
 def name_prints(sheet: FlatSheet, form: BallotForm) -> Array:

@@ -121,7 +121,7 @@ def _ballot(at: PageAt, page: Page, ballot: Recognised, *, accept_bw: bool) -> P
         for column in dict.fromkeys(stray.box for stray in strays)
     }
     return PageRead(at, PageKind.BALLOT, laid.form.contest, signs, shown, _trace(marks), wide, odds=odds,
-                    names=ballot.names.own, strays=strays, of_strays=of_strays)  # fmt: skip
+                    names=ballot.names.nearest, strays=strays, of_strays=of_strays)  # fmt: skip
 
 
 def _named(cell: FormCell) -> bool:

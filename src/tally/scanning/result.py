@@ -22,7 +22,7 @@ from tally.records.store import REPLACED, SCANS
 from tally.scanning.blank import blank_form
 from tally.scanning.earlier import decided_elsewhere, new_pages, read_earlier, traced, traces_of
 from tally.scanning.form import BallotForm
-from tally.scanning.name_prints import OTHER_NAME
+from tally.scanning.name_prints import NOT_EVEN_SHIFTED
 from tally.scanning.pages import PageAt, find_pages
 from tally.scanning.pictures import FILE, packed, read_pictures
 from tally.scanning.printed import printed_forms
@@ -245,7 +245,7 @@ def _other_names(election: Election, stack: Stack) -> Iterator[Problem]:
     for contest in election.contests:
         seen = [ballot.read.names for ballot in stack.ballots.get(contest.id, ()) if ballot.read.names]
         places = zip(contest.candidates, zip(*seen, strict=True), strict=False) if len(seen) >= _FEWEST else ()
-        if names := tuple(who.name for who, alike in places if median(alike) < OTHER_NAME):
+        if names := tuple(who.name for who, alike in places if median(alike) < NOT_EVEN_SHIFTED):
             found = say("名单里是{names}的地方，多数选票上印的不像这个姓名", names=names)
             yield warning("T826", contest.office, found, say("对照选票；印的是别人的，改正名单，用 --replace 再读"))
 

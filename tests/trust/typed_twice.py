@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import sys
 from collections import Counter
+from itertools import combinations
 from pathlib import Path
 
 import numpy as np
@@ -14,11 +15,12 @@ import numpy as np
 sys.path.insert(0, str(Path(__file__).parents[1]))
 
 from tally.counting.patterns import Order, order_of
-from tally.counting.twice.edited_copy import same_heaps
+from tally.counting.twice.edited_copy import same_heaps, shared_heaps
 from tally.counting.twice.pasted_twice import MOST
 from tally.counting.twice.similar_piles import abreast
 from tally.counting.twice.typed_again import TypedAgain, typed_again
 from trust.copied_piles import LIKENESS, Chance, an_electorate, divided, in_heaps
+from trust.stacked_piles import nth_hall
 from trust.thinned_piles import chances
 
 
@@ -41,6 +43,13 @@ def are_honest_heaps_asked(chance: Chance) -> bool:
     return any(same_heaps([order_of(in_heaps(fill_in(size), chance)) for _ in range(teams)]))
 
 
+def heaps_shared_by_honest_teams(nth: int) -> int:
+    """Return how many heaps, beyond two in each contest, the two most alike teams of a hall have in common."""
+    teams = zip(*([*map(order_of, piles)] for piles in nth_hall(nth)[1]), strict=True)
+    pairs = ([*map(shared_heaps, one, other)] for one, other in combinations(teams, 2))
+    return max((sum(shared) - 2 * len(shared) for shared in pairs if all(shared)), default=0)
+
+
 def retyped(chance: Chance, size: int, line: float) -> Order:
     """Return 150 ballots whose last are the first again: one skipped, one put in, and one in ten mistyped."""
     order = order_of(an_electorate(chance, 9, line)(151))
@@ -52,6 +61,7 @@ def retyped(chance: Chance, size: int, line: float) -> Order:
 if __name__ == "__main__":
     print("honest:", dict(Counter(map(of_honest_teams, chances(int(sys.argv[1]))))))
     print("honest heaps, asked about:", sum(map(are_honest_heaps_asked, chances(int(sys.argv[1])))))
+    print("heaps shared in all contests, at most:", max(map(heaps_shared_by_honest_teams, range(int(sys.argv[1])))))
     for name, line in LIKENESS.items():
         for size in (10, 15, 25, 40, 60):
             found = Counter(verdict(typed_again(retyped(one, size, line), 3)) for one in chances(100))

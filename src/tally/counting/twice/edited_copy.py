@@ -53,11 +53,16 @@ def same_heaps(piles: Sequence[Order]) -> Iterator[tuple[int, int]]:
     >>> [*same_heaps([one, one[::-1], other])]
     [(0, 2)]
     """
-    heaps = [[(one, len([*heap])) for one, heap in groupby(pile.tolist())] for pile in piles if len(piles) <= TEAMS]
-    for (first, one), (second, other) in combinations(enumerate(heaps), 2):
-        alike = len(one) >= _HEAPS and [pattern for pattern, _ in one] == [pattern for pattern, _ in other]
-        if alike and sum(map(ne, one, other)) <= 2:
+    for first, second in combinations(range(len(piles)), 2) if len(piles) <= TEAMS else ():
+        if shared_heaps(piles[first], piles[second]) >= _HEAPS:
             yield first, second
+
+
+def shared_heaps(one: Order, other: Order) -> int:
+    """Return how many heaps two piles have if these are the same, in order and but for two in size; else nought."""
+    ours, theirs = ([(pattern, len([*heap])) for pattern, heap in groupby(pile.tolist())] for pile in (one, other))
+    alike = [pattern for pattern, _ in ours] == [pattern for pattern, _ in theirs]
+    return len(ours) if alike and sum(map(ne, ours, theirs)) <= 2 else 0
 
 
 def _evidence(one: Sequence[int], other: Sequence[int], whole: Counter[int]) -> int:

@@ -206,7 +206,8 @@ def typed_twice(election: Election, parts: Parts) -> list[Problem]:
         marks = [*_marks([parts[name] for name in orders], contests)]
         if again := typed_again(order, len(views), marks):
             piles = ((name, parts[name][contest.id].name if contest else name, own) for name, own in orders.items())
-            at, both = _both(again, ballots := _in_turn(piles))
+            again = _without_its_brim(again, ballots := _in_turn(piles))
+            at, both = _both(again, ballots)
             found = say(
                 "第{second}张起的{count}张票，和 {other} 第{first}张起的依次相同（个别几张不同），不像巧合："
                 "可能又录了一遍",
@@ -216,6 +217,14 @@ def typed_twice(election: Election, parts: Parts) -> list[Problem]:
                 found = say("{found}（这一段一直到 {pile} 的第{nth}张）", found=found, pile=last.pile, nth=last.nth)
             return [_warned(election, at, found)]
     return []
+
+
+def _without_its_brim(again: TypedAgain, ballots: Sequence[_Ballot]) -> TypedAgain:
+    """Leave out a few rows at the end of the piles before, which agree by chance: honest teams would be named."""
+    for rows in range(again.length // 4, 0, -1):
+        if 1 in (ballots[again.first + rows].nth, ballots[again.second + rows].nth):
+            return TypedAgain(again.first + rows, again.second + rows, again.length - rows)
+    return again
 
 
 def _marks(parts: Sequence[Mapping[str, PileCount]], contests: Sequence[Contest]) -> Iterator[Marks]:

@@ -47,12 +47,14 @@ def _which_to_leave(election: Election, parts: Parts, copy: Copy) -> Message | N
     entered = max(sum(part[one.id].read for part in parts.values() if one.id in part) for one in election.contests)
     spare = entered > (election.attendance.present or 0)
     if copy.alike == few < many and (spare or not election.title):  # a trial count knows no number of ballots
-        return say(
+        leave = say(
             "{smaller} 的票都在 {larger} 里：先后存的，只计改好的（不一定是票多的）；"
             "合并表和各组的表，只计一种；多粘的行，删去",
             larger=larger,
             smaller=smaller,
         )
+        sheet = larger.replace(" › ", "#")
+        return say("{leave}（只计这一张工作表，写 {sheet}）", leave=leave, sheet=sheet) if sheet != larger else leave
     if spare and few == many and 10 * copy.alike > 9 * few:
         return say("同一摞票只计改好的那一份，另一份移走；是另一个人录的，写在 --second 后面核对")
     return None

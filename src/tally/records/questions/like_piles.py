@@ -4,15 +4,16 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from itertools import chain, groupby, islice
+from itertools import chain, combinations, groupby, islice
 
 from tally.ballots.other_team import are_other_teams
 from tally.counting.canvass import Canvass, ContestResult, Pile
 from tally.counting.patterns import order_of
 from tally.counting.slips.twin_columns import columns_again
 from tally.counting.twice.counted_again import counted_again
-from tally.counting.twice.edited_copy import edited_copies, same_heaps
+from tally.counting.twice.edited_copy import edited_copies, same_heaps, shared_heaps
 from tally.counting.twice.equal_figures import equal_at_an_end, is_odd, nearly_equal
+from tally.counting.twice.even_deal import TEAMS
 from tally.counting.twice.piles_twice import is_distinct
 from tally.counting.twice.rows_twice import COPY
 from tally.domain.message import Message, say
@@ -22,6 +23,7 @@ from tally.records.questions.team_twice import team_twice
 
 _A_MINORITY = 3  # ballots; halls that are of one mind have equal piles
 _SIZES = 4  # that differ among a pile's heaps
+_USUAL, _BEYOND = 2, 6  # heaps that any two teams share in a contest; none of 10,000 honest halls had six more
 _BOTH_SHEETS = say("对照两个组的纸质计票单；没有错的不用改")
 _LOOK_AGAIN = say("对照这几张选票；录错的改正，没有错的不用改")
 
@@ -34,6 +36,11 @@ def like_piles(canvass: Canvass) -> Iterator[Problem]:
         replace(result, piles=tuple(one for one in result.piles if not is_distinct(canvass.election, one.name)))
         for result in canvass.results
     ]
+    yield from (said := [*_in_each_contest(canvass, results)])
+    yield from islice(_same_in_all(results, {one.place for one in said}), 1)
+
+
+def _in_each_contest(canvass: Canvass, results: Sequence[ContestResult]) -> Iterator[Problem]:
     heaps: dict[tuple[int, ...], str] = {}
     for result in results:
         known: dict[object, Pile] = {}
@@ -139,6 +146,30 @@ def _same_rows(result: ContestResult, singly: Sequence[Pile]) -> Iterator[Proble
     for first, second in same_heaps([*piles.values()]):
         found = say("各行的符号与 {first} 的相同，张数至多两行不同：可能是另存以后只改了几格", first=[*piles][first])
         yield warning(COPY, [*piles][second], found, _LOOK_AGAIN)
+
+
+def _same_in_all(results: Sequence[ContestResult], named: set[str]) -> Iterator[Problem]:
+    """Ask about a team whose heaps are another's in every contest, where those of one are too few to tell. The same
+    people written in, and the same void ballots, count as a heap more each."""
+    teams = [*zip(*(result.piles for result in results), strict=False)]
+    whole = all(len(result.piles) == len(teams) <= TEAMS for result in results)
+    unnamed = (team for team in teams if named.isdisjoint(pile.name for pile in team))
+    for first, second in combinations(unnamed, 2) if whole else ():
+        shared = [*map(_shared, first, second)]
+        if all(shared) and sum(heaps - _USUAL for heaps in shared) >= _BEYOND:
+            found = say(
+                "各种画法都与 {first} 的依次相同，每种选票至多两处张数不同：可能是另存以后只改了几格",
+                first=first[0].name,
+            )
+            yield warning(COPY, second[0].name, found, _LOOK_AGAIN)
+
+
+def _shared(one: Pile, other: Pile) -> int:
+    ours, theirs = ((pile.count.ballots, pile.count.write_ins, pile.count.invalid) for pile in (one, other))
+    if one.marks is None or other.marks is None or ours != theirs:
+        return 0
+    heaps = shared_heaps(order_of(one.marks), order_of(other.marks))
+    return heaps + len(one.count.write_ins) + len(one.count.invalid) if heaps else 0
 
 
 def _column_again(results: Sequence[ContestResult]) -> Iterator[Problem]:

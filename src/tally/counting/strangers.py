@@ -13,8 +13,8 @@ from heapq import nlargest, nsmallest
 
 from tally.counting.canvass import Canvass, ContestResult
 from tally.counting.writeins import WriteInRules
-from tally.domain.ballot import Batch, VoidReason
-from tally.domain.count import CandidateCount, Count
+from tally.domain.ballot import Batch
+from tally.domain.count import Count
 from tally.domain.election import Contest, Election
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, place, warning
@@ -22,13 +22,11 @@ from tally.names.namesakes import told_apart
 from tally.names.normalise import has_chinese, name_key
 from tally.names.similar import Near, nearest
 from tally.names.strokes import StrokeTable
-from tally.names.titles import is_likely_name, is_nameless
+from tally.names.titles import is_nameless
 from tally.names.unlike_names import is_like_a_name
 from tally.rules.struck_out import elected_before
 
 Stranger = tuple[ContestResult, str, Sequence[Near]]
-_TELLING = 10  # abstentions
-_A_HALL = 20  # ballots, of which even who is meant to lose gets one
 _TRIED = 250  # names with the fewest votes, each against so many with the most: more than any hall writes in
 _AGAINST_A_ROSTER = 20  # names for which the nearest are looked up at once; `doubtful` offers them for all
 # One remedy makes one message of many names, all of which --verbose lists.
@@ -91,57 +89,6 @@ def misspelt_candidates(canvass: Canvass) -> Iterator[Problem]:
             others = leading if few else [other for other in apart if len({*name} & {*other}) >= shared]
             if others and (near := nearest(name, others, StrokeTable.of(election.folder, election.stroke_file))):
                 yield warning("T269", result.contest.office, _near(name, map(_shown, near)), _OFF_THE_LIST)
-
-
-def empty_columns(canvass: Canvass) -> Iterator[Problem]:
-    """Warn of a heading over cells that are mostly empty, where typists write × for the others (T281): in a trial count
-    a column in which somebody ticked ballots off is one more candidate."""
-    for office, name, _ in _mostly_empty(canvass):
-        found = say("“{name}”多是空着或弃权，与别人不同，已算作一名候选人", name=name)
-        yield warning("T281", office, found, say("不是人的，删去；是姓名的，不用改"))
-
-
-def not_printed(canvass: Canvass) -> Iterator[Problem]:
-    """Warn of such a candidate on the list whom some approve and nobody opposes (T281). A name that is not on the
-    ballot cannot be crossed out: somebody written in was put on the list, and proves its margin."""
-    for office, name, got in _mostly_empty(canvass):
-        if got.approve and not got.oppose and got.abstain >= _TELLING:
-            found = say(
-                "{name}有{count}票弃权，没有一票不赞成，与别人不同，像是另选的人；已算作候选人，也算进了差额",
-                name=name,
-                count=got.abstain,
-            )
-            remedy = say("对照一张选票：没有印着这个人的，从名单里删去，票改记为另选他人；印着的，核对是否漏录了×")
-            yield warning("T281", office, found, remedy)
-
-
-def hardly_chosen(canvass: Canvass) -> Iterator[Problem]:
-    """Warn of a candidate with next to no votes whose name may be a word, or who has none while ballots are void for
-    one choice too many (T281). A clerk's column of yes and no looks like that: each yes is a choice, and voids."""
-    for result, count in ((result, result.count) for result in canvass.results if result.count):
-        people = [*zip(result.contest.candidates, count.candidates, strict=False)]
-        if count.valid < _A_HALL or 3 * sum(is_likely_name(who.key) for who, _ in people) < 2 * len(people):
-            continue
-        few = [(who, got.approve) for who, got in people if _A_HALL * got.approve < count.valid]
-        for who, votes in few if len(few) <= 2 and not (result.contest.withdrawn or canvass.election.roster) else ():
-            a_word = len(who.key) == 2 and not is_likely_name(who.key)
-            asked = not is_like_a_name(who.key)  # where the list was read
-            if not asked and (a_word or (not votes and VoidReason.OVERVOTE in count.invalid)):
-                found = say("“{name}”只得{votes}票，已算作一名候选人，也算进了差额", name=who.name, votes=votes)
-                remedy = say(
-                    "对照一张选票：没有印着这个人的，删去这一列（已有 candidates.xlsx 的也从里面删去），"
-                    "否则打了记号的票算作多选一人；印着的，不用改"
-                )
-                yield warning("T281", result.contest.office, found, remedy)
-
-
-def _mostly_empty(canvass: Canvass) -> Iterator[tuple[str, str, CandidateCount]]:
-    """Yield the office, the name and the figures of the few on whom most ballots abstain, where most have a ×."""
-    for result, count in ((result, result.count) for result in canvass.results if result.count):
-        people = zip(result.contest.candidates, count.candidates, strict=False)
-        empty = [(result.contest.office, who.name, got) for who, got in people if 2 * got.abstain > count.valid]
-        if 2 * sum(got.oppose for got in count.candidates) > count.valid and 3 * len(empty) < len(count.candidates):
-            yield from empty
 
 
 def surnames_alone(canvass: Canvass) -> Iterator[Problem]:

@@ -8,7 +8,7 @@ from itertools import chain, islice
 from typing import Any
 
 from tally.counting.canvass import Canvass, ContestResult
-from tally.counting.strangers import empty_columns, hardly_chosen, misspelt_candidates, not_printed
+from tally.counting.strangers import misspelt_candidates
 from tally.domain.problem import Problem
 from tally.records.questions.at_stake import is_told
 from tally.records.questions.bundles import bundles
@@ -22,6 +22,7 @@ from tally.records.questions.fewer_ballots import (
     short_on_trial,
 )
 from tally.records.questions.like_piles import like_piles
+from tally.records.questions.not_on_the_ballot import added_last, empty_columns, hardly_chosen, not_printed
 from tally.records.questions.other_columns import other_columns
 from tally.records.questions.other_readings import other_order_on_trial, other_readings
 from tally.records.questions.right_to_stand import (
@@ -62,11 +63,20 @@ def about_the_elected(canvass: Canvass, record: Mapping[str, Any], *, trial: boo
         problems += ask(read, tuple(problems))
     problems += lines_again(canvass, tuple(problems))
     problems += bundles(canvass, tuple(problems), trial=trial)
-    nobodys = [*(empty_columns if trial else not_printed)(canvass)] or [*hardly_chosen(read)]
+    nobodys = _once_a_name(
+        *(empty_columns if trial else not_printed)(canvass), *hardly_chosen(read), *added_last(read, trial=trial)
+    )
     if trial:
         return [*problems, *short_on_trial(canvass), *nobodys, *other_order_on_trial(canvass)]
     problems += nobodys
     return [*problems, *short_of_people(canvass), *not_returned(canvass), *other_readings(canvass, record)]
+
+
+def _once_a_name(*problems: Problem) -> list[Problem]:
+    first: dict[tuple[str, object], Problem] = {}
+    for one in problems:
+        first.setdefault((one.place, one.found.values["name"]), one)
+    return [*first.values()]
 
 
 def _waits_for_a_sign(canvass: Canvass, result: ContestResult) -> bool:

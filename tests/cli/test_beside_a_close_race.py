@@ -177,11 +177,31 @@ def test_a_summary_with_a_team_that_was_left_out(teams: int, summed: bool, said:
         {"得票数": so_far(60), "赞成(%)": [77, 87, 70, 67]},
         {"甲录": so_far(60), "乙录": so_far(60), "合计": [2 * got for got in so_far(60)]},
         {"一组": so_far(30), "二组": [*map(sub, so_far(60), so_far(30))], "三组复核": so_far(60)},
+        {"一组": so_far(60), "二组": so_far(60)},
     ],
 )
 def test_a_summary_that_lacks_nothing(columns: dict[str, list[int]], tmp_path: Path) -> None:
     summary = [("姓名", *columns), *zip(PEOPLE, *columns.values(), strict=True)]
     assert codes(in_sheets(tmp_path, {"党委委员": ROWS, "汇总": summary})) == []
+
+
+@pytest.mark.parametrize("late", [2, 20])
+@pytest.mark.parametrize(
+    "headings",
+    [
+        ("一组", "二组", "三组"),
+        ("一组", "二组", "三组", "合计"),
+        ("一组", "二组", "小计", "流动票箱", "合计"),
+        ("会场合计", "流动票箱", "总计"),
+    ],
+)
+def test_a_column_that_is_added_to_the_votes(headings: tuple[str, ...], late: int, tmp_path: Path) -> None:
+    second, box = [*map(sub, so_far(40), so_far(20))], [*map(sub, so_far(40 + late), so_far(40))]
+    columns = {"一组": so_far(20), "二组": second, "小计": so_far(40), "会场合计": so_far(40)}
+    columns |= {"三组": box, "流动票箱": box, "合计": so_far(40 + late), "总计": so_far(40 + late)}
+    summary = [("候选人", *headings), *zip(PEOPLE, *map(columns.__getitem__, headings), strict=True)]
+    run = in_sheets(tmp_path, {"一组": ROWS[:21], "二组": [ROWS[0], *ROWS[21:41]], "汇总": summary})
+    assert run.err.count("还有票没有计") == 1
 
 
 @pytest.mark.parametrize("heading", ["得票", "合计"])

@@ -20,18 +20,21 @@ def beyond_the_ballots(
     noted: Sequence[Noted], contest: Contest, votes: Sequence[int], ballots: int, void: int
 ) -> Iterator[Problem]:
     """Warn of each sheet whose total, or whose teams together, have more than the `votes` on so many `ballots`, of
-    which a hand count may include the `void` ones (T857). A sheet that has these votes too is of no other ballots."""
+    which a hand count may include the `void` ones (T857). A sheet that has these votes too is of no other ballots,
+    unless it adds a column of its own to them."""
     remedy = say("对照各组的计票单，查找漏掉的组或票箱，核对实到人数和收回张数")
     for sheet in dict.fromkeys(one.grid.place() for one in noted if not is_other_list(one.grid)):
         lines = [one for one in noted if one.grid.place() == sheet and len({*one.figures}) > 1]
         lines = [one for one in lines if one.kind not in WITHHELD and not one.is_a_share]
         written = {one.cell: one for one in reversed(lines)}.values()  # behind them come the sums of several
-        if any(_are_near(one.figures, votes) and not teams_named(one.heading) for one in written):
-            continue
+        recounted = sum([*one.figures] == [*votes] for one in written) > 1
+        has_them = recounted or any(_are_near(one.figures, votes) and not teams_named(one.heading) for one in written)
+        parts = [[*one.figures] for one in written if one.figures and not _are_near(one.figures, votes)]
         totals = [(one.place, one.figures) for one in lines if are_votes(one.heading)]
         for where, said in (*totals, *_of_the_teams(lines)):
-            if _are_more(said, votes, ballots, void):
-                at = said.index(max(said))
+            more = [*map(sub, said, votes)]
+            if (more in parts and max(more) > 0) or (not has_them and _are_more(said, votes, ballots, void)):
+                at = max(range(len(more)), key=lambda who: (more[who] > 0, said[who]))
                 values = {
                     "name": contest.candidates[at].name,
                     "noted": said[at],

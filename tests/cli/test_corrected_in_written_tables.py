@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import os
 from collections.abc import Callable
 from pathlib import Path
@@ -81,3 +82,30 @@ def test_the_proof_workbook(mark: str, place: str, tmp_path: Path) -> None:
     book.worksheets[1]["C2"] = mark
     book.save(tmp_path / "out/proof.xlsx")
     assert said(tmp_path, "proof.xlsx").rpartition(" ")[2] == place
+    os.utime(tmp_path / "out/proof.xlsx")
+    again = [tally("count", "ballots.xlsx", cwd=tmp_path).err for _ in range(2)]
+    assert ["T873  out/proof.xlsx" in err for err in again] == [bool(place)] * 2
+
+
+def test_a_proof_from_before_the_first_ruling(tmp_path: Path) -> None:
+    a_whole_folder(tmp_path, ["√○○×", *TEN[1:]])
+    assert tally("count", "ballots.xlsx", cwd=tmp_path).status == 0
+    assert tally("export", "--format", "proof", cwd=tmp_path).status == 0
+    (tmp_path / "rulings.toml").write_text(RULED, "utf-8")
+    assert said(tmp_path, "proof.xlsx") == ""
+
+
+@pytest.mark.parametrize("damage", [{"ballots": "x"}, {"ballots": None}, {"path": "a\0b"}])
+def test_a_damaged_record_stops_no_count(damage: dict[str, object], listed: Path) -> None:
+    record = json.loads((listed / "out/result.json").read_bytes())
+    next(file for file in record["inputs"] if file["role"] == "ballots").update(damage)
+    (listed / "out/result.json").write_text(json.dumps(record))
+    said(listed, "ballots.csv", ("--version",))
+    assert tally("count", "ballots.xlsx", cwd=listed).status == 0
+
+
+def test_a_file_that_is_called_like_a_formula(listed: Path) -> None:
+    (listed / "ballots.xlsx").rename(listed / "+一组.xlsx")
+    assert tally("count", "+一组.xlsx", cwd=listed).status == 0
+    rewritten(listed, lambda lines: lines[::-1])
+    assert said(listed, "ballots.csv") == ""

@@ -19,14 +19,16 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, warning
 from tally.records import understood
 from tally.records.beside.unused_ballots import MOST_BALLOTS, as_counted
-from tally.records.beside.workbooks import MOST_BYTES
 from tally.records.journal import sha256
+from tally.records.late_inputs import came_since
 from tally.records.publish import PROOF
 from tally.records.store import FILE, parse_record
 from tally.records.vote_chain import OUT
+from tally.sheets.inert import as_written
 from tally.sheets.workbook import open_workbook
 
 _NAMED = 3
+_MOST_BYTES = 512 * MOST_BALLOTS
 
 _Ballot = tuple[str, frozenset[tuple[str, str]]]  # where it was read from, and its filled cells by heading
 
@@ -36,8 +38,10 @@ def corrected_in_tables(folder: Path) -> Iterator[Problem]:
     changes none; of counted files that changed, something else is said."""
     out = folder / OUT
     for path in (path for path in (out / understood.FILE, out / PROOF) if path.is_file()):
-        with suppress(Problems, OSError):
-            if path.stat().st_mtime <= (out / FILE).stat().st_mtime or path.stat().st_size > MOST_BYTES:
+        with suppress(Problems, OSError, TypeError, ValueError):  # counting again mends a damaged record
+            # A count writes its list anew, and leaves the proof of the same result as it is.
+            untouched = path.name != PROOF and path.stat().st_mtime <= (out / FILE).stat().st_mtime
+            if untouched or path.stat().st_size > _MOST_BYTES:
                 continue
             if places := _other_ballots(path, parse_record(out / FILE)[0], folder):
                 shown = (*places[:_NAMED], *["…"] * bool(places[_NAMED:]))
@@ -48,8 +52,9 @@ def corrected_in_tables(folder: Path) -> Iterator[Problem]:
 def _other_ballots(path: Path, record: Mapping[str, Any], folder: Path) -> list[str]:
     """Return where the ballots were read from that a table has otherwise, lacks, or has too often."""
     few = sum(file.get("ballots", 0) for file in record["inputs"]) <= MOST_BALLOTS
-    same = few and all(sha256(folder / file["path"]) == file["sha256"] for file in record["inputs"])
-    if not (files := understood.at_hand(record, folder) if same else None):
+    read = ((folder / file["path"], file["sha256"]) for file in record["inputs"])
+    same = few and all(file.is_file() and sha256(file) == digest for file, digest in read)
+    if not (files := understood.at_hand(record, folder) if same and not came_since(record, folder) else None):
         return []
     election = as_counted(record, folder)
     if path.name == PROOF:  # it has the rulings applied, and names as the record spells them
@@ -58,7 +63,7 @@ def _other_ballots(path: Path, record: Mapping[str, Any], folder: Path) -> list[
         piles = understood.piles_as_read(election, files)
     written = [*csv.reader(io.StringIO(understood.as_csv(election, piles).decode("utf-8-sig")))]
     marks = {VOID_HEADING, *(who.name for contest in election.contests for who in contest.candidates)}
-    compared = marks if path.name == PROOF else {*written[0][3:]}
+    compared = {*map(_as_saved, marks if path.name == PROOF else written[0][3:])}
     book = open_workbook(path, path.name)
     then = Counter(_ballots(written, compared))
     now = Counter(one for sheet in book.sheet_names for one in _ballots(book.table(sheet).rows, compared))
@@ -69,9 +74,18 @@ def _ballots(rows: Iterable[Sequence[str]], compared: Container[str]) -> Iterato
     """Yield the rows below the headings that hold a mark; people's own sums below them hold none."""
     headings: Sequence[str] = ()
     for number, row in enumerate(rows, 1):
-        cells = {heading: text.strip() for heading, text in zip(headings, row, strict=False) if text.strip()}
+        cells = {heading: _as_saved(text) for heading, text in zip(headings, row, strict=False) if text.strip()}
         if understood.PLACE in row and VOID_HEADING in row:
-            headings = row
+            headings = [*map(_as_saved, row)]
         elif any(text in understood.MARK_WORDS.values() for text in cells.values()):
             filled = frozenset(cell for cell in cells.items() if cell[0] in compared)
             yield cells.get(understood.PLACE, f"{number}行").replace(" ? ", " › "), filled  # GBK lacks that sign
+
+
+def _as_saved(text: str) -> str:
+    """Return a text as a spreadsheet program gives it back, which takes digits for a number.
+
+    >>> _as_saved("007"), _as_saved("'+一组.xlsx 2行")
+    ('7', '+一组.xlsx 2行')
+    """
+    return text.lstrip("0") if (text := text.strip()).isdigit() else as_written(text)

@@ -193,15 +193,28 @@ def test_a_summary_that_lacks_nothing(columns: dict[str, list[int]], tmp_path: P
         ("一组", "二组", "三组", "合计"),
         ("一组", "二组", "小计", "流动票箱", "合计"),
         ("会场合计", "流动票箱", "总计"),
+        ("小计", "复核", "流动票箱", "总计"),
     ],
 )
 def test_a_column_that_is_added_to_the_votes(headings: tuple[str, ...], late: int, tmp_path: Path) -> None:
     second, box = [*map(sub, so_far(40), so_far(20))], [*map(sub, so_far(40 + late), so_far(40))]
-    columns = {"一组": so_far(20), "二组": second, "小计": so_far(40), "会场合计": so_far(40)}
+    columns = {"一组": so_far(20), "二组": second, "小计": so_far(40), "会场合计": so_far(40), "复核": so_far(40)}
     columns |= {"三组": box, "流动票箱": box, "合计": so_far(40 + late), "总计": so_far(40 + late)}
     summary = [("候选人", *headings), *zip(PEOPLE, *map(columns.__getitem__, headings), strict=True)]
     run = in_sheets(tmp_path, {"一组": ROWS[:21], "二组": [ROWS[0], *ROWS[21:41]], "汇总": summary})
     assert run.err.count("还有票没有计") == 1
+
+
+def test_a_team_that_was_checked_excuses_no_total(tmp_path: Path) -> None:
+    summary = [("姓名", "一组", "一组复核", "合计"), *zip(PEOPLE, so_far(25), so_far(25), so_far(60), strict=True)]
+    assert "还有票没有计" in in_sheets(tmp_path, {"一组": ROWS[:26], "汇总": summary}).err
+
+
+@pytest.mark.parametrize(("heading", "more"), [("其中无效票", (1, 1, 1, 0)), ("差", (2, 0, 0, 0))])
+def test_a_column_that_is_no_box(heading: str, more: tuple[int, ...], tmp_path: Path) -> None:
+    figures = ((name, got + own, own, got) for name, got, own in zip(PEOPLE, so_far(60), more, strict=True))
+    sheets = {"党委委员": [*ROWS, (61, *"○○○○")], "汇总": [("姓名", "得票", heading, "有效得票"), *figures]}
+    assert "还有票没有计" not in in_sheets(tmp_path, sheets).err
 
 
 @pytest.mark.parametrize("heading", ["得票", "合计"])

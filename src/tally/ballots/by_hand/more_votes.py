@@ -27,13 +27,15 @@ def beyond_the_ballots(
         lines = [one for one in noted if one.grid.place() == sheet and len({*one.figures}) > 1]
         lines = [one for one in lines if one.kind not in WITHHELD and not one.is_a_share]
         written = {one.cell: one for one in reversed(lines)}.values()  # behind them come the sums of several
-        recounted = sum([*one.figures] == [*votes] for one in written) > 1
-        has_them = recounted or any(_are_near(one.figures, votes) and not teams_named(one.heading) for one in written)
-        parts = [[*one.figures] for one in written if one.figures and not _are_near(one.figures, votes)]
+        has_them = any(_are_near(one.figures, votes) and not teams_named(one.heading) for one in written)
+        recounts = sum([*one.figures] == [*votes] for one in written)
+        parts = [[*one.figures] for one in written if _may_be_a_box(one, votes, void)]
         totals = [(one.place, one.figures) for one in lines if are_votes(one.heading)]
         for where, said in (*totals, *_of_the_teams(lines)):
             more = [*map(sub, said, votes)]
-            if (more in parts and max(more) > 0) or (not has_them and _are_more(said, votes, ballots, void)):
+            if [*said] == [recounts * got for got in votes]:
+                continue
+            if more in parts or (not has_them and _are_more(said, votes, ballots, void)):
                 at = max(range(len(more)), key=lambda who: (more[who] > 0, said[who]))
                 values = {
                     "name": contest.candidates[at].name,
@@ -57,6 +59,13 @@ def _of_the_teams(lines: Sequence[Noted]) -> Iterator[tuple[str, list[int]]]:
             teams.setdefault(named.pop(), one)
     if len(teams) > 1:
         yield lines[0].grid.place(), [*map(sum, zip(*(one.figures for one in teams.values()), strict=True))]
+
+
+def _may_be_a_box(noted: Noted, votes: Sequence[int], void: int) -> bool:
+    """Whether figures may be those of other ballots: not the `votes` again, a few differences, or the `void` ones."""
+    if _are_near(noted.figures, votes) or 2 * sum(got > 0 for got in noted.figures) < len(votes):
+        return False
+    return max(noted.figures) > void or "箱" in noted.heading or bool(teams_named(noted.heading))
 
 
 def _are_near(said: Sequence[int], votes: Sequence[int]) -> bool:

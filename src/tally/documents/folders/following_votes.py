@@ -17,11 +17,13 @@ from tally.folder.previous import read_previous
 from tally.records import journal
 from tally.records.afterwards.after_the_count import ballots_changed
 from tally.records.atomic import SEAL
+from tally.records.beside.held_before import prepared_again
 from tally.records.doctor import unchanged_problems, unsettled_problems
 from tally.records.following.first_plenary import plenary_held_back, unrelated_problem
 from tally.records.following.next_election import NextElection, next_elections
+from tally.records.store import FILE as RECORD
 from tally.records.store import read_record
-from tally.records.vote_chain import outdated_problems, seen_from
+from tally.records.vote_chain import OUT, outdated_problems, seen_from
 
 
 @frozen
@@ -60,6 +62,7 @@ def prepare_votes(
     refuse(_prepared_before(directory, following, content["check_code"]))
     written = write_scaffold(directory, files)
     remarks = [*ballots_changed(content, read.folder), *unconfirmed, *([waiting] if waiting else [])]
+    remarks += prepared_again(content, read.folder, (contest for one in following for contest in one.contests))
     if following and not (record.parent / SEAL).exists():  # a sealed journal stays; the new elections name their record
         details = {"check_code": content["check_code"], "folders": [one.folder for one in following]}
         if out is not None:
@@ -74,6 +77,8 @@ def _prepared_before(directory: Path, following: Sequence[NextElection], check_c
     for settings in (path for one in following if (path := directory / one.folder / FILE).is_file()):
         if check_code.encode() in settings.read_bytes():
             found, remedy = say("已经照这次计票准备过，没有覆盖"), say("接着用它；要重新准备的，先把这个目录移走")
+            if (settings.parent / OUT / RECORD).is_file():
+                remedy = say("它已经计过票，不要移走；还要再投一轮的，到这个目录里运行 tally next")
         else:
             found = say("是照另一次计票准备的，没有覆盖")
             remedy = say("里面还没有投过票的，把这个目录移走，再运行 tally next；投过票的，用 --out 换一个目录")

@@ -12,6 +12,7 @@ from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, warning
 from tally.folder.election import FILE as ELECTION
 from tally.records.atomic import SEAL
+from tally.records.beside.held_before import held_before
 from tally.records.beside.later_signs import later_signs
 from tally.records.beside.later_work import later_work
 from tally.records.beside.notes import notes_beside
@@ -35,7 +36,7 @@ def ballots_changed(record: Mapping[str, Any], folder: Path | None) -> list[Prob
         return []
     found, remedy = say("计票以后改动过，文书上仍是改动前的结果"), say("先照上次的命令重新计票，再打印文书")
     changed = [warning("T698", path, found, remedy) for path in changed_files(record, folder)]
-    said = [*changed, *corrected_elsewhere(record, folder), *corrected_in_tables(folder)]
+    said = [*changed, *corrected_elsewhere(record, folder), *corrected_in_tables(folder), *held_before(record, folder)]
     return with_later_signs(said, record, folder)
 
 

@@ -23,6 +23,7 @@ from tally.names.normalise import name_key
 from tally.records.afterwards.said_when_made import said_when_made
 from tally.records.afterwards.short_columns import asked_as_sheets
 from tally.records.beside.barred_elsewhere import barred_elsewhere
+from tally.records.beside.held_before import held_before
 from tally.records.beside.notes import notes_beside
 from tally.records.beside.other_candidates import margin_in_doubt
 from tally.records.beside.other_results import counted_for_another_end
@@ -75,7 +76,7 @@ def second_thoughts(
         from tally.records.beside.earlier_ballots import counted_before
         from tally.records.beside.earlier_terms import on_other_terms
 
-        problems += counted_before(canvass, record)
+        problems += (*counted_before(canvass, record), *held_before(record, election.folder))
         problems += on_other_terms(canvass, {one.found.values.get("name") for one in problems if one.code == "T279"})
     by_hand = any(contest.issued or contest.collected for contest in election.contests)
     if trial or not by_hand or (is_from_rows(election) and all(one.code != "T872" for one in canvass.remarks)):

@@ -54,6 +54,11 @@ def preliminary(record: Mapping[str, Any]) -> bool:
     return record["election"]["stage"] == Stage.PRELIMINARY or bool((record.get("previous") or {}).get("preliminary"))
 
 
+def who_stood(record: Mapping[str, Any]) -> set[tuple[str, str]]:
+    """Return each candidate with the id of the contest: two votes after one record that share any are the same vote."""
+    return {(part["id"], who["name"]) for part in record["contests"] for who in part["candidates"]}
+
+
 def handed_on(record: Mapping[str, Any]) -> list[object]:
     """Return all of a record that later votes go by: who is elected or tied, for how many seats, by which rules.
 

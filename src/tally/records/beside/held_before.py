@@ -5,27 +5,25 @@ For a third round people run `tally next` where they ran it for the second, and 
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator
 from contextlib import suppress
 from pathlib import Path
-from typing import Any
 
 from tally.domain.election import Contest
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, warning
+from tally.records.beside.other_results import Record
 from tally.records.store import FILE, parse_record
-from tally.records.vote_chain import OUT, seen_from, with_later
+from tally.records.vote_chain import OUT, seen_from, who_stood, with_later
 
-Record = Mapping[str, Any]
-_Standing = set[tuple[str, str, str]]  # the contest's id, its office, a candidate
-_Elected = tuple[str, str]  # an office, a name
+_People = Collection[tuple[str, str]]  # each a contest's id and a name
 
 
 def prepared_again(record: Record, folder: Path, contests: Iterable[Contest]) -> Iterator[Problem]:
     """Warn where `contests` that are to follow a record have elected somebody already (T689)."""
-    standing = {(contest.id, contest.office, who.name) for contest in contests for who in contest.candidates}
+    standing = {(contest.id, who.name) for contest in contests for who in contest.candidates}
     vote = record["check_code"], record["election"]["mode"]
-    return _elected_elsewhere(with_later(folder.resolve(), set()), vote, standing, set(), folder)
+    return _elected_elsewhere(with_later(folder.resolve(), set()), vote, standing, (), folder)
 
 
 def held_before(record: Record, folder: Path) -> Iterator[Problem]:
@@ -36,19 +34,19 @@ def held_before(record: Record, folder: Path) -> Iterator[Problem]:
         seen: set[Path] = set()
         later = (one for path in earlier for one in with_later(path.resolve().parent.parent, seen))
         others = (one for one in later if one != folder.resolve())
-        yield from _elected_elsewhere(others, _vote(record), _standing(record), {*_elected(record)}, folder)
+        yield from _elected_elsewhere(others, _vote(record), who_stood(record), _elected(record), folder)
 
 
 def _elected_elsewhere(
-    folders: Iterable[Path], vote: tuple[str, str], standing: _Standing, elected: set[_Elected], here: Path
+    folders: Iterable[Path], vote: tuple[str, str], standing: _People, elected: _People, here: Path
 ) -> Iterator[Problem]:
     remedy = say("那是前一轮的，到那个目录里运行 tally next，用它写出的新目录；是不要的，把它移出选举目录")
     for folder in folders:
         with suppress(Problems, LookupError, TypeError):  # not counted yet, or anything at all
             other = parse_record(folder / OUT / FILE)[0]
-            shared = {office for _, office, _ in standing & _standing(other)} if _vote(other) == vote else set()
+            shared = {key for key, _ in who_stood(other).intersection(standing)} if _vote(other) == vote else set()
             lost = (one for one in _elected(other) if one not in elected)
-            if names := tuple(name for office, name in lost if office in shared):
+            if names := tuple(name for key, name in lost if key in shared):
                 found = say("同一次投票在这个目录里已经计过，选出了{names}；现在的这一次没有算上", names=names)
                 yield warning("T689", seen_from(folder, here), found, remedy)
 
@@ -57,9 +55,5 @@ def _vote(record: Record) -> tuple[str, str]:
     return record["previous"]["check_code"], record["election"]["mode"]
 
 
-def _standing(record: Record) -> _Standing:
-    return {(part["id"], part["office"], who["name"]) for part in record["contests"] for who in part["candidates"]}
-
-
-def _elected(record: Record) -> list[_Elected]:
-    return [(part["office"], name) for part in record["contests"] for name in part["outcome"]["elected"]]
+def _elected(record: Record) -> _People:
+    return [(part["id"], name) for part in record["contests"] for name in part["outcome"]["elected"]]

@@ -22,7 +22,7 @@ from tally.records.originals import laid_out
 from tally.records.seal import folders_below
 from tally.records.sealed.printed_values import replaced_codes
 from tally.records.store import FILE, read_record
-from tally.records.vote_chain import OUT, counted_anew, outdated_problems, seen_from
+from tally.records.vote_chain import OUT, counted_anew, outdated_problems, seen_from, who_stood
 
 
 def votes_after(root: Path, code: str) -> list[str]:
@@ -67,7 +67,7 @@ def rivals(chain: Mapping[str, Mapping[str, Any]], follows: Mapping[str, str], n
     def stood(folder: str) -> set[tuple[str, ...]]:
         record = chain[folder]
         vote = follows[folder], record["election"]["mode"]
-        return {(*vote, part["id"], one["name"]) for part in record["contests"] for one in part["candidates"]}
+        return {(*vote, *who) for who in who_stood(record)}
 
     return tuple(other for other in chain if other != name and stood(other) & stood(name))
 

@@ -58,6 +58,7 @@ def test_a_mark(command: tuple[str, ...], listed: Path) -> None:
         (lambda lines: lines[1:], "党委委员 2行"),
         (lambda lines: [*lines, lines[2]], "党委委员 4行"),
         (lambda lines: [*lines, ",,11,赞成,赞成,弃权,赞成,"], "：12行"),
+        (lambda lines: [lines[0].replace("赞成", "弃权", 1), *lines[1:]], "党委委员 2行"),
         (lambda lines: [*lines[:9], lines[9] + "作废"], "党委委员 11行"),
     ],
 )

@@ -58,6 +58,13 @@ def test_a_ballot_moved_in_each_committee(third: Sizes, copied: bool, singly: bo
     assert [all(team in where + words for team in ("二组", "三组")) for where, words in said] == [True] * copied
 
 
+@pytest.mark.parametrize("singly", [False, True])
+def test_as_many_heaps_as_honest_teams_have_shared(singly: bool, tmp_path: Path) -> None:
+    teams = {"一组": ((22, 13, 2, 1, 1, 1), (24, 14, 2, 0)), "二组": ((23, 12, 2, 1, 1, 1), (25, 13, 2, 0))}
+    files = (in_heaps(tmp_path / f"{team}.xlsx", own, singly=singly) for team, own in teams.items())
+    assert asked(tmp_path, *files) == []
+
+
 def mixed(chance: random.Random, ballots: int) -> dict[str, list[str]]:
     return {
         office: chance.choices(patterns, (20, 16, 2, 1, 1, 1)[: len(patterns)], k=ballots)

@@ -10,7 +10,7 @@ from openpyxl.formatting.rule import FormulaRule
 from openpyxl.styles import PatternFill
 
 from building import TEN, a_folder, a_workbook, ballot_rows
-from office import saved_as
+from office import needs_office, saved_as
 from refuse.layouts import matrix
 from refuse.test_beside_the_marks import read, told
 from running import tally
@@ -42,6 +42,7 @@ def test_a_remark_that_a_void_ballot_does_not_explain(remark: str, codes: list[s
 
 
 @pytest.mark.long
+@needs_office
 @pytest.mark.parametrize("kind", ["xls", "ods"])
 def test_footers_and_picked_rows_as_an_office_program_saves_them(kind: str, tmp_path: Path) -> None:
     path = a_workbook(a_folder(tmp_path) / "a.xlsx", {"党委委员": ballot_rows(TEN)})

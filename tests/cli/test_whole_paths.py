@@ -253,6 +253,37 @@ def test_r5_the_party_plenary_waits_for_that_of_the_discipline_committee(
     assert '"../../first/out/result.json#committee"' in (plenary / "election.toml").read_text(encoding="utf-8")
 
 
+def test_r5_no_plenary_is_no_sign_that_all_seats_are_filled(tmp_path: Path) -> None:
+    folder = two_committees(tmp_path / "first")
+    tied = dict(zip(NAMES, (120, 80, 80), strict=False))
+    vote(folder, {"党委委员": tied, "纪委委员": dict(zip(SUPERVISORS, (120, 90, 80), strict=True))}, 148, seats=2)
+    run = tally("next", "--discipline", "out/result.json", cwd=folder)
+    assert (run.status, run.out, "T667" in run.err) == (1, "", True)
+
+
+def test_r5_the_plenary_that_waited_is_known_as_the_programs_own(tmp_path: Path) -> None:
+    folder = two_committees(tmp_path / "first")
+    clear = dict(zip(NAMES, (120, 90, 80), strict=False))
+    vote(folder, {"党委委员": clear, "纪委委员": dict(zip(SUPERVISORS, (120, 80, 80), strict=True))}, 148, seats=2)
+    assert prepared(folder, folder / "next") == ["revote"]
+    vote(folder / "next/revote", {"纪委委员": dict(zip(SUPERVISORS[1:], (80, 60), strict=True))}, 148)
+    assert tally("next", "--discipline", "next/revote/out/result.json", cwd=folder).status == 0
+    (folder / "next/plenary-committee/名单.txt").write_text("当选")
+    said = tally("verify", cwd=folder).err
+    assert ("名单.txt" in said, "plenary-committee/election.toml" in said) == (True, False)
+
+
+def test_the_one_of_two_folders_that_is_gone_is_prepared_again(tmp_path: Path) -> None:
+    folder = two_committees(tmp_path / "first", of_party=TOO_MANY)
+    vote(folder, {"党委委员": {}, "纪委委员": dict(zip(SUPERVISORS, (120, 80, 80), strict=True))}, 148, seats=2)
+    assert prepared(folder, folder / "next") == ["rerun", "revote"]
+    written(folder / "next/revote", "# in use\n")
+    (folder / "next/rerun").rename(tmp_path / "old")
+    assert prepared(folder, folder / "next") == ["rerun"]
+    assert (folder / "next/rerun/election.toml").read_bytes() == (tmp_path / "old/election.toml").read_bytes()
+    assert (folder / "next/revote/election.toml").read_bytes().endswith(b"# in use\n")
+
+
 def party_by_election(path: Path, number: int) -> tuple[Path, Run]:
     folder = an_election_folder(path, 1, NAMES[:number], DELEGATES, top="by_election = true")
     return folder, vote(folder, {"党委委员": {NAMES[0]: 100, **dict.fromkeys(NAMES[1:number], 0)}}, 148, seats=1)

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import suppress
+from itertools import chain
 from pathlib import Path
 
 from tally.documents.folders.next_folder import next_folders
@@ -17,6 +18,7 @@ from tally.domain.problem import Problem, Problems, warning
 from tally.folder.election import FILE as ELECTION
 from tally.folder.previous import read_previous
 from tally.messages import translator
+from tally.records.beside.held_before import codes_of, votes_following
 from tally.records.following.next_election import next_elections
 from tally.records.sealed.later_votes import read_handed_on
 from tally.records.sealed.printed_values import replaced_codes
@@ -58,7 +60,10 @@ def _prepared(folder: Path) -> set[tuple[Path, bytes]]:
     with suppress(Problems):
         election = read_handed_on(before / ELECTION)
         previous, _ = read_previous(record, before, FILE)
-        following = next_elections(election, previous, None)
+        later = votes_following(before, codes_of(before), election.mode, before)
+        finished = (read_previous(one / OUT / FILE, before, FILE)[0] for one in later)  # as given to --discipline
+        choices = (next_elections(election, previous, one) for one in chain([None], finished))
+        following = next((votes for votes in choices if any(one.folder == folder.name for one in votes)), ())
         made = (
             next_folders(election, previous, record, following, folder.parent, translator(one)) for one in ("zh", "en")
         )

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
+from itertools import starmap
 from pathlib import Path
 
 from tally.documents.folders.next_folder import next_folders
@@ -52,17 +53,23 @@ def prepare_votes(
         finished, _ = read_previous(discipline, read.folder, "--discipline")
         unrelated = unrelated_problem(previous, finished)
         refuse([unrelated] if unrelated else [])
-    following = next_elections(read, previous, finished)
+    following: Sequence[NextElection] = next_elections(read, previous, finished)
     waiting = plenary_held_back(read, previous, finished)
+    if finished is not None and not following and waiting is None:
+        found = say("照这份记录，没有可以准备的党委第一次全体会议")
+        remedy = say("到选满党委委员的那一次投票的目录里运行这条命令；还没有选满的，先投票")
+        refuse([error("T667", seen_from(record, read.folder), found, remedy, "R5")])
     plenary = any(one.stage is Stage.PLENARY for one in following)
     unconfirmed = [*before_the_next_vote(content, plenary=plenary)] if following else []
     refuse(errors_among(unconfirmed))
     directory = out or read.folder / "next"
     files = next_folders(read, previous, record, following, directory, translate)
-    refuse(_prepared_before(directory, following, content["check_code"]))
-    written = write_scaffold(directory, files)
+    following = _still_to_prepare(directory, following, content["check_code"])
+    missing = {one.folder for one in following}
+    written = write_scaffold(directory, {name: files[name] for name in files if name.partition("/")[0] in missing})
     remarks = [*ballots_changed(content, read.folder), *unconfirmed, *([waiting] if waiting else [])]
-    remarks += prepared_again(content, read.folder, (contest for one in following for contest in one.contests))
+    contests = (contest for one in following for contest in one.contests)
+    remarks += prepared_again(content, read.folder, directory, contests)
     if following and not (record.parent / SEAL).exists():  # a sealed journal stays; the new elections name their record
         details = {"check_code": content["check_code"], "folders": [one.folder for one in following]}
         if out is not None:
@@ -72,14 +79,26 @@ def prepare_votes(
     return Prepared(following, directory, written, remarks, content["check_code"])
 
 
-def _prepared_before(directory: Path, following: Sequence[NextElection], check_code: str) -> Iterator[Problem]:
-    """Refuse to write over the folders of an earlier call (T650), and say whether they still serve."""
-    for settings in (path for one in following if (path := directory / one.folder / FILE).is_file()):
-        if check_code.encode() in settings.read_bytes():
-            found, remedy = say("已经照这次计票准备过，没有覆盖"), say("接着用它；要重新准备的，先把这个目录移走")
-            if (settings.parent / OUT / RECORD).is_file():
-                remedy = say("它已经计过票，不要移走；还要再投一轮的，到这个目录里运行 tally next")
-        else:
-            found = say("是照另一次计票准备的，没有覆盖")
-            remedy = say("里面还没有投过票的，把这个目录移走，再运行 tally next；投过票的，用 --out 换一个目录")
-        yield error("T650", str(settings.parent), found, remedy)
+def _still_to_prepare(directory: Path, following: Sequence[NextElection], check_code: str) -> Sequence[NextElection]:
+    """Return the votes that have no folder yet. Raises `Problems` (T650) where all have one, or where a folder is of
+    another count, and says whether it still serves."""
+    there = {path.parent: check_code.encode() in path.read_bytes()
+             for one in following if (path := directory / one.folder / FILE).is_file()}  # fmt: skip
+    missing = [one for one in following if directory / one.folder not in there]
+    if not (missing and all(there.values())):
+        refuse(starmap(_prepared_before, there.items()))
+    return missing
+
+
+def _prepared_before(folder: Path, of_this_count: bool) -> Problem:
+    if of_this_count:
+        found, remedy = say("已经照这次计票准备过，没有覆盖"), say("接着用它；要重新准备的，先把这个目录移走")
+        if (folder / OUT / RECORD).is_file():
+            remedy = say("它已经计过票，不要移走；还要再投一轮的，到这个目录里运行 tally next")
+    else:
+        found = say("是照另一次计票准备的，没有覆盖")
+        remedy = say(
+            "里面投过票又仍然需要的，把 [previous] 的 check_code 改成新的核验码，在那里计票、准备下一轮；"
+            "否则把它移出选举目录，再运行 tally next"
+        )
+    return error("T650", str(folder), found, remedy)

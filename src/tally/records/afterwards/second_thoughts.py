@@ -71,12 +71,12 @@ def second_thoughts(
         problems += (*without_effect(election, record), *unread_rules(election), *later_settings(election, problems))
         problems += barred_elsewhere(election, record, (*election.remarks, *problems))
         elected = {name_key(name) for contest in record["contests"] for name in contest["outcome"]["elected"]}
-        problems += margin_in_doubt(election, asked_about=elected)
+        problems += (*margin_in_doubt(election, asked_about=elected), *held_before(record, election.folder))
     if election.previous:
         from tally.records.beside.earlier_ballots import counted_before
         from tally.records.beside.earlier_terms import on_other_terms
 
-        problems += (*counted_before(canvass, record), *held_before(record, election.folder))
+        problems += counted_before(canvass, record)
         problems += on_other_terms(canvass, {one.found.values.get("name") for one in problems if one.code == "T279"})
     by_hand = any(contest.issued or contest.collected for contest in election.contests)
     if trial or not by_hand or (is_from_rows(election) and all(one.code != "T872" for one in canvass.remarks)):

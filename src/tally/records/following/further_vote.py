@@ -70,7 +70,19 @@ def further_choices(
         )
     filled = contest.seats - earlier.open_seats
     share, present = book.reduce_by_electors, election.attendance.present
-    if share and present and filled and not election.preliminary:
+    if not (share and present and filled) or election.preliminary:
+        return
+    if earlier.before:
+        yield say(
+            "{office}：各轮共已选出{total}名，接近应选名额的，也可以不再选：经{votes}名以上选举人同意，或由主席团决定，"
+            "在最后计过票的那一轮的选举文件写 reduce_seats（to = {filled}，只算那一轮；by = electors 或 presidium）"
+            "后重新计票。",
+            office=office,
+            total=len(earlier.members),
+            filled=filled,
+            votes=share.least(present),
+        )
+    else:
         yield say(
             "{office}：已选出{filled}名，接近应选名额的，也可以不再选：经{votes}名以上选举人同意，或由主席团决定，"
             "在原选举文件写 reduce_seats（to = {filled}，by = electors 或 presidium）后重新计票。",

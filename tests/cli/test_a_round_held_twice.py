@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import shutil
 from collections.abc import Callable
 from pathlib import Path
@@ -121,3 +122,26 @@ def test_a_first_round_whose_record_is_not_in_out(tmp_path: Path) -> None:
     voted(tmp_path / "next/further", SECOND)
     assert LOST in tally("next", "结果/result.json", "--out", "next2", cwd=tmp_path).err
     assert LOST in voted(tmp_path / "next2/further", ["×○○"] * 7 + ["○○×"] * 3)
+
+
+def test_a_reduction_that_was_not_adopted_loses_nobody(first: Path) -> None:
+    decision = 'reduce_seats = { to = 2, by = "presidium", document = "主席团决定" }'
+    edit_settings(first, ("[[contest]]", f"[[contest]]\n{decision}"))
+    said = tally("count", "ballots.xlsx", cwd=first).err
+    assert ("T439" in said, "T689" in said) == (True, False)
+
+
+@pytest.mark.skipif(os.name != "posix", reason="pipes and links as files")
+def test_no_neighbour_stops_a_later_vote(tmp_path: Path) -> None:
+    first = a_whole_folder(tmp_path / "first", FIRST)
+    assert [tally(*command, cwd=first).status for command in (("count", "ballots.xlsx"), ("next",))] == [3, 0]
+    voted(first / "next/further", SECOND)
+    for name in ("pipe", "long", "loop"):
+        (tmp_path / name / "out").mkdir(parents=True)
+    os.mkfifo(tmp_path / "pipe/out/result.json")
+    (tmp_path / "long/link").symlink_to("x" * 300)
+    (tmp_path / "loop/round").symlink_to("round")
+    record = (first / "next/further/out/result.json").read_bytes()
+    (tmp_path / "loop/out/result.json").write_bytes(record.replace(b"../../out/", b"round/out/"))
+    assert "T689" not in voted(first / "next/further", SECOND)
+    assert tally("next", "--out", "next2", cwd=first).status == 0

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+import shutil
 from pathlib import Path
 
 import pytest
@@ -282,6 +283,24 @@ def test_the_one_of_two_folders_that_is_gone_is_prepared_again(tmp_path: Path) -
     assert prepared(folder, folder / "next") == ["rerun"]
     assert (folder / "next/rerun/election.toml").read_bytes() == (tmp_path / "old/election.toml").read_bytes()
     assert (folder / "next/revote/election.toml").read_bytes().endswith(b"# in use\n")
+    for known in (True, False):
+        shutil.rmtree(folder / "next/rerun")
+        assert ("T650" in tally("next", cwd=folder).err) is not known
+        settings = folder / "next/revote/election.toml"
+        settings.write_bytes(re.sub(rb"\nbeside.*", b"", settings.read_bytes()))
+
+
+def test_r5_the_plenary_after_two_later_votes_is_known_as_the_programs_own(tmp_path: Path) -> None:
+    folder = two_committees(tmp_path / "first", of_party=TOO_MANY)
+    vote(folder, {"党委委员": {}, "纪委委员": dict(zip(SUPERVISORS, (120, 80, 80), strict=True))}, 148, seats=2)
+    assert prepared(folder, folder / "next") == ["rerun", "revote"]
+    rerun = folder / "next/rerun"
+    vote(rerun, {"党委委员": dict(zip(NAMES, (140, 100, 20), strict=False))}, 148, seats=2)
+    vote(folder / "next/revote", {"纪委委员": dict(zip(SUPERVISORS[1:], (80, 60), strict=True))}, 148)
+    assert tally("next", "--discipline", "../revote/out/result.json", cwd=rerun).status == 0
+    for root in (folder, rerun):
+        said = tally("verify", cwd=root).err
+        assert ("plenary-committee" in said, "plenary-committee/election.toml" in said) == (True, False)
 
 
 def party_by_election(path: Path, number: int) -> tuple[Path, Run]:

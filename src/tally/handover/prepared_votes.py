@@ -13,17 +13,18 @@ from pathlib import Path
 
 from tally.documents.folders.next_folder import next_folders
 from tally.documents.read_alike import Alike, read_alike
+from tally.domain.election import Election
 from tally.domain.message import say
+from tally.domain.previous import Previous
 from tally.domain.problem import Problem, Problems, warning
 from tally.folder.election import FILE as ELECTION
 from tally.folder.previous import read_previous
 from tally.messages import translator
-from tally.records.beside.held_before import codes_of, votes_following
 from tally.records.following.next_election import next_elections
 from tally.records.sealed.later_votes import read_handed_on
 from tally.records.sealed.printed_values import replaced_codes
 from tally.records.store import FILE
-from tally.records.vote_chain import OUT
+from tally.records.vote_chain import OUT, with_later
 
 
 def not_as_prepared(root: Path, name: str) -> Iterator[Problem]:
@@ -31,7 +32,7 @@ def not_as_prepared(root: Path, name: str) -> Iterator[Problem]:
     folder = root / name
     if (folder / OUT / FILE).is_file():
         return
-    written = _prepared(folder)
+    written = _prepared(folder, root)
     if not any(path.parent == folder for path, _ in written) and replaced_codes(root / OUT):
         found = say("更正以前为后来的投票准备的，不在封存之内，没有核对")
         yield warning("T688", name, found, say("还要投票的，移走它，重新运行 tally next"))
@@ -53,19 +54,29 @@ def not_as_prepared(root: Path, name: str) -> Iterator[Problem]:
             yield warning("T688", where, saved if Alike.WHOLLY in alike else other, remedy)
 
 
-def _prepared(folder: Path) -> set[tuple[Path, bytes]]:
+def _prepared(folder: Path, root: Path) -> set[tuple[Path, bytes]]:
     """Return what the vote round a folder has to be followed by, in either language; nothing where it cannot tell."""
     before = next((one for one in folder.parents if (one / ELECTION).is_file()), folder.parent)
     record = before / OUT / FILE
     with suppress(Problems):
         election = read_handed_on(before / ELECTION)
         previous, _ = read_previous(record, before, FILE)
-        later = votes_following(before, codes_of(before), election.mode, before)
-        finished = (read_previous(one / OUT / FILE, before, FILE)[0] for one in later)  # as given to --discipline
-        choices = (next_elections(election, previous, one) for one in chain([None], finished))
+        choices = (next_elections(election, previous, one) for one in chain([None], _other_votes(election, root)))
         following = next((votes for votes in choices if any(one.folder == folder.name for one in votes)), ())
         made = (
             next_folders(election, previous, record, following, folder.parent, translator(one)) for one in ("zh", "en")
         )
         return {(folder.parent / name, content) for files in made for name, content in files.items()}
     return set()
+
+
+def _other_votes(election: Election, root: Path) -> Iterator[Previous]:
+    """Yield the records that `tally next --discipline` may have been given."""
+    beside = (
+        (election.folder / path).parent.parent for path in (election.previous.beside if election.previous else ())
+    )
+    seen: set[Path] = set()
+    for folder in (one for first in (root, *beside) for one in with_later(first.resolve(), seen)):
+        with suppress(Problems):
+            if (folder / OUT / FILE).is_file():
+                yield read_previous(folder / OUT / FILE, election.folder, FILE)[0]

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from itertools import starmap
+from collections.abc import Iterator, Sequence
+from itertools import product, starmap
 from pathlib import Path
 
 from tally.documents.folders.next_folder import next_folders
@@ -12,7 +12,7 @@ from tally.documents.words.reservation_words import before_the_next_vote
 from tally.domain.frozen import frozen
 from tally.domain.kinds import Stage
 from tally.domain.message import Translate, say
-from tally.domain.problem import Problem, error, errors_among, refuse
+from tally.domain.problem import Problem, error, errors_among, refuse, warning
 from tally.folder.election import FILE, read_election
 from tally.folder.previous import read_previous
 from tally.records import journal
@@ -64,10 +64,11 @@ def prepare_votes(
     refuse(errors_among(unconfirmed))
     directory = out or read.folder / "next"
     files = next_folders(read, previous, record, following, directory, translate)
-    following = _still_to_prepare(directory, following, content["check_code"])
+    every, following = following, _still_to_prepare(directory, following, content["check_code"])
     missing = {one.folder for one in following}
     written = write_scaffold(directory, {name: files[name] for name in files if name.partition("/")[0] in missing})
     remarks = [*ballots_changed(content, read.folder), *unconfirmed, *([waiting] if waiting else [])]
+    remarks += _unknown_to_the_others(directory, every, following)
     contests = (contest for one in following for contest in one.contests)
     remarks += prepared_again(content, read.folder, directory, contests)
     if following and not (record.parent / SEAL).exists():  # a sealed journal stays; the new elections name their record
@@ -102,3 +103,16 @@ def _prepared_before(folder: Path, of_this_count: bool) -> Problem:
             "否则把它移出选举目录，再运行 tally next"
         )
     return error("T650", str(folder), found, remedy)
+
+
+def _unknown_to_the_others(
+    directory: Path, every: Sequence[NextElection], new: Sequence[NextElection]
+) -> Iterator[Problem]:
+    """Warn where a folder that was kept does not name a new one as `beside` it, so never lists all elected (T650)."""
+    for kept, one in product(every, new):
+        settings = directory / kept.folder / FILE
+        alongside = kept not in new and kept.same_electors and one.same_electors
+        if alongside and f"../{one.folder}/".encode() not in settings.read_bytes():
+            found = say("它是早先准备的，不知道还有 {folder}：它的名单上没有那一次的当选人", folder=one.folder)
+            remedy = say("都投完以后，在 {folder} 里再计一次票，在那里打印当选名单", folder=one.folder)
+            yield warning("T650", str(settings.parent), found, remedy)

@@ -5,12 +5,15 @@ For a third round people run `tally next` where they ran it for the second, and 
 
 from __future__ import annotations
 
+import os
 from collections.abc import Collection, Iterable, Iterator
 from contextlib import suppress
+from heapq import nlargest
 from pathlib import Path
 
 from tally.domain.election import Contest
 from tally.domain.message import say
+from tally.domain.outcome import Status
 from tally.domain.problem import Problem, Problems, warning
 from tally.records.beside.other_results import Record
 from tally.records.journal import codes_expected
@@ -20,13 +23,14 @@ from tally.records.vote_chain import OUT, seen_from, who_stood, with_later
 
 _People = Collection[tuple[str, str]]  # each a contest's id and a name
 _NEIGHBOURS = 32  # the folders changed last: an election may lie on a desktop among thousands
+_STRANGE = (Problems, LookupError, TypeError, ValueError, OSError, RuntimeError)  # the last: a loop of links
 
 
 def prepared_again(record: Record, folder: Path, out: Path, contests: Iterable[Contest]) -> Iterator[Problem]:
     """Warn where `contests` that are to follow a record, in the directory `out`, have elected somebody already
     (T689)."""
     standing = {(contest.id, who.name) for contest in contests for who in contest.candidates}
-    later = votes_following(folder, {record["check_code"], *codes_of(folder)}, record["election"]["mode"], out)
+    later = _following(folder, {record["check_code"], *_codes(folder)}, record["election"]["mode"], out)
     for there, names in _lost(later, standing, _elected(record)):
         yield _again(seen_from(there, folder), names)
 
@@ -37,8 +41,8 @@ def held_before(record: Record, folder: Path) -> Iterator[Problem]:
     yield from _reduced_too_early(record, folder)
     later: dict[Path, Record] = {}
     for home in _built_on(record, folder) if record.get("previous") else ():
-        code, codes = record["previous"]["check_code"], codes_of(home)  # it may be a vote that was held beside
-        later |= votes_following(home, codes if code in codes else {code}, record["election"]["mode"], folder.parent)
+        code, codes = record["previous"]["check_code"], _codes(home)  # it may be a vote that was held beside
+        later |= _following(home, codes if code in codes else {code}, record["election"]["mode"], folder.parent)
     later.pop(folder.resolve(), None)
     for there, names in _lost(later, who_stood(record), _elected(record)):
         yield _again(seen_from(there, folder), names)
@@ -46,15 +50,16 @@ def held_before(record: Record, folder: Path) -> Iterator[Problem]:
 
 def _reduced_too_early(record: Record, folder: Path) -> Iterator[Problem]:
     """Warn where seats are reduced (W9) in a vote though a later one has filled some of them (T689)."""
-    if reduced := [part for part in record["contests"] if part.get("reduce_seats")]:
-        later = votes_following(folder, codes_of(folder), record["election"]["mode"], folder)
-        remedy = say("那一轮算数的，去掉这里的 reduce_seats，重新计票，把它写到最后一轮的 election.toml 里")
+    decided = (part for part in record["contests"] if part.get("reduce_seats"))
+    if reduced := [part for part in decided if part["outcome"]["status"] == Status.COMPLETE]:  # else not adopted
+        later = _following(folder, _codes(folder), record["election"]["mode"], folder)
+        remedy = say("那一轮算数的，去掉这里的 reduce_seats，重新计票，改写在最后选出了人的那一轮里")
         for there, names in _lost(later, who_stood({"contests": reduced}), _elected(record)):
             found = say("后来的这次投票选出了{names}；现在减少了名额，名单里没有算上", names=names)
             yield warning("T689", seen_from(there, folder), found, remedy)
 
 
-def votes_following(home: Path, codes: Collection[str], mode: str, near: Path) -> dict[Path, Record]:
+def _following(home: Path, codes: Collection[str], mode: str, near: Path) -> dict[Path, Record]:
     """Return by folder the records that follow the vote in `home` by one of its check `codes`, in one `mode`.
 
     A sealed journal cannot tell where the next vote was written, and folders get renamed: so those round `home` and
@@ -64,7 +69,9 @@ def votes_following(home: Path, codes: Collection[str], mode: str, near: Path) -
     known = [*with_later(home, set())]
     found: dict[Path, Record] = {}
     for folder in dict.fromkeys((*known, *_neighbours(home), *_neighbours(near.resolve()))):
-        with suppress(Problems, LookupError, TypeError, ValueError):  # not counted yet, or anything at all
+        with suppress(*_STRANGE):
+            if not (folder / OUT / FILE).is_file():  # not counted yet; reading a pipe would never end
+                continue
             other = parse_record(folder / OUT / FILE)[0]
             follows = other["previous"]["check_code"] in codes and other["election"]["mode"] == mode
             if follows and (folder in known or home in _built_on(other, folder)):
@@ -72,22 +79,25 @@ def votes_following(home: Path, codes: Collection[str], mode: str, near: Path) -
     return found
 
 
-def codes_of(home: Path) -> set[str]:
+def _codes(home: Path) -> set[str]:
     """Return every check code that a vote has had: a recount gives it another and leaves it the same vote."""
     return {*codes_expected(home / OUT), *(code for pair in succession(home / OUT) for code in pair)}
 
 
 def _neighbours(folder: Path) -> Iterator[Path]:
-    """Yield the folders beside one that were changed last, and the counted ones right below those."""
+    """Yield the folders beside one, and those right below them."""
+    for one in _changed_last(folder.parent):
+        yield from (one, *_changed_last(one))
+
+
+def _changed_last(folder: Path) -> list[Path]:
     changed: dict[Path, int] = {}
-    with suppress(OSError):
-        for one in folder.parent.iterdir():
+    with suppress(OSError), os.scandir(folder) as entries:
+        for one in entries:
             with suppress(OSError):
-                changed |= {one: one.stat().st_mtime_ns} if one.is_dir() else {}
-    for one in sorted(sorted(changed, key=changed.__getitem__)[-_NEIGHBOURS:]):
-        yield one.resolve()
-        with suppress(OSError):
-            yield from sorted(path.parents[1].resolve() for path in one.glob(f"*/{OUT}/{FILE}"))
+                if one.is_dir(follow_symlinks=False):
+                    changed[Path(one.path)] = one.stat().st_mtime_ns
+    return sorted(nlargest(_NEIGHBOURS, changed, key=changed.__getitem__))
 
 
 def _lost(later: dict[Path, Record], standing: _People, elected: _People) -> Iterator[tuple[Path, tuple[str, ...]]]:

@@ -20,7 +20,7 @@ from tally.records.afterwards.after_the_count import ballots_changed
 from tally.records.atomic import SEAL
 from tally.records.beside.held_before import prepared_again
 from tally.records.doctor import unchanged_problems, unsettled_problems
-from tally.records.following.first_plenary import plenary_held_back, unrelated_problem
+from tally.records.following.first_plenary import no_plenary_problem, plenary_held_back, unrelated_problem
 from tally.records.following.next_election import NextElection, next_elections
 from tally.records.store import FILE as RECORD
 from tally.records.store import read_record
@@ -56,9 +56,7 @@ def prepare_votes(
     following: Sequence[NextElection] = next_elections(read, previous, finished)
     waiting = plenary_held_back(read, previous, finished)
     if finished is not None and not following and waiting is None:
-        found = say("照这份记录，没有可以准备的党委第一次全体会议")
-        remedy = say("到选满党委委员的那一次投票的目录里运行这条命令；还没有选满的，先投票")
-        refuse([error("T667", seen_from(record, read.folder), found, remedy, "R5")])
+        refuse([no_plenary_problem(previous)])
     plenary = any(one.stage is Stage.PLENARY for one in following)
     unconfirmed = [*before_the_next_vote(content, plenary=plenary)] if following else []
     refuse(errors_among(unconfirmed))

@@ -133,3 +133,10 @@ def unrelated_problem(previous: Previous, finished: Previous) -> Problem | None:
         say("写选出纪委委员的那一次的 result.json"),
         "R5",
     )
+
+
+def no_plenary_problem(previous: Previous) -> Problem:
+    """Return T667 for the Party committee's plenary asked of a vote that did not fill that committee."""
+    found = say("照这份记录，没有可以准备的党委第一次全体会议")
+    remedy = say("到选满党委委员的那一次投票的目录里运行这条命令；还没有选满的，先投票")
+    return error("T667", previous.record, found, remedy, "R5")

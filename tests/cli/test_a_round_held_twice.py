@@ -92,6 +92,9 @@ def test_a_second_round_that_no_journal_leads_to(sealed: bool, name: str, tmp_pa
     (tmp_path / "second/further").rename(tmp_path / "aside")
     (tmp_path / name).parent.mkdir(exist_ok=True)
     (tmp_path / "aside").rename(tmp_path / name)
+    for number in range(40):  # more than are looked into, from years ago
+        (old := tmp_path / f"old-{number}").mkdir()
+        os.utime(old, (0, 0))
     assert LOST in tally("next", "--out", "../third", cwd=first).err
     assert LOST in voted(tmp_path / "third/further", ["×○○"] * 7 + ["○○×"] * 3)
 
@@ -145,3 +148,20 @@ def test_no_neighbour_stops_a_later_vote(tmp_path: Path) -> None:
     (tmp_path / "loop/out/result.json").write_bytes(record.replace(b"../../out/", b"round/out/"))
     assert "T689" not in voted(first / "next/further", SECOND)
     assert tally("next", "--out", "next2", cwd=first).status == 0
+
+
+def test_a_rehearsed_round_elected_nobody(first: Path) -> None:
+    record = first / "next/further/out/result.json"
+    record.write_bytes(record.read_bytes().replace(b'"official"', b'"rehearsal"'))
+    run = tally("next", "--out", "next2", cwd=first)
+    assert (run.status, "T689" in run.err) == (0, False)
+
+
+def test_whom_a_correction_elects_in_the_first_round_is_not_lost(first: Path) -> None:
+    a_workbook(first / "ballots.xlsx", {"党委委员": ballot_rows(["○○××"] * 6 + ["○×○×"] * 2 + ["○××○"] * 2)})
+    assert tally("count", "ballots.xlsx", cwd=first).status == 3
+    assert "T689" not in tally("next", "--out", "next2", cwd=first).err
+    rows = [("票号", *NAMES[2:4]), *((number, "○", "×") for number in range(1, 11))]
+    a_workbook(first / "next2/further/ballots.xlsx", {"党委委员": rows})
+    run = tally("count", "ballots.xlsx", cwd=first / "next2/further")
+    assert (run.status, "T689" in run.err) == (0, False)

@@ -290,6 +290,16 @@ def test_the_one_of_two_folders_that_is_gone_is_prepared_again(tmp_path: Path) -
         settings.write_bytes(re.sub(rb"\nbeside.*", b"", settings.read_bytes()))
 
 
+def test_no_folder_is_written_beside_one_of_another_count(tmp_path: Path) -> None:
+    folder = two_committees(tmp_path / "first", of_party=TOO_MANY)
+    vote(folder, {"党委委员": {}, "纪委委员": dict(zip(SUPERVISORS, (120, 80, 80), strict=True))}, 148, seats=2)
+    assert prepared(folder, folder / "next") == ["rerun", "revote"]
+    shutil.rmtree(folder / "next/rerun")
+    vote(folder, {"党委委员": {}, "纪委委员": dict(zip(SUPERVISORS, (80, 120, 80), strict=True))}, 148, seats=2)
+    run = tally("next", "--json", cwd=folder)
+    assert (run.status, run.codes, (folder / "next/rerun").exists()) == (1, {"T650"}, False)
+
+
 def test_r5_the_plenary_after_two_later_votes_is_known_as_the_programs_own(tmp_path: Path) -> None:
     folder = two_committees(tmp_path / "first", of_party=TOO_MANY)
     vote(folder, {"党委委员": {}, "纪委委员": dict(zip(SUPERVISORS, (120, 80, 80), strict=True))}, 148, seats=2)

@@ -10,8 +10,8 @@ from tally.documents.paper_kinds import in_chinese
 from tally.documents.papers import File, print_paper
 from tally.documents.words.date_words import day
 from tally.domain.message import Translate, say
+from tally.domain.recorded import Record
 
-Record = Mapping[str, Any]
 PAPERS: Mapping[str, tuple[str, str, str]] = {  # what its files are called in Chinese and in English, its template
     "recommend": ("民主推荐情况汇总表", "recommend", "recommend"),
     "appraise": ("民主测评结果汇总表", "appraise", "appraise"),

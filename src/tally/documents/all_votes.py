@@ -8,9 +8,10 @@ from collections.abc import Iterator, Mapping, Sequence
 from tally.documents.contest_view import heading
 from tally.documents.layout import with_note
 from tally.documents.words import attendance_words, collection_words, date_words, sentences
-from tally.documents.words.sentences import Part, Text
+from tally.documents.words.sentences import Text
 from tally.domain.frozen import frozen
 from tally.domain.message import NOTHING, Message, say
+from tally.domain.recorded import Part
 
 STAGES = {
     "formal": say("正式选举"),

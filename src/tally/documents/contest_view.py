@@ -17,13 +17,14 @@ from tally.documents.words import (
 )
 from tally.documents.words.closeness import closeness
 from tally.documents.words.code_text import code_text
-from tally.documents.words.sentences import Figure, Part, Text, figure
+from tally.documents.words.sentences import Figure, Text, figure
 from tally.domain.check_code import ballot_code
 from tally.domain.frozen import frozen
 from tally.domain.message import NOTHING, say
 from tally.domain.offices import deputy_secretaries
 from tally.domain.percent import rate
 from tally.domain.pile_name import pile_called
+from tally.domain.recorded import Part
 from tally.domain.text_width import text_width
 from tally.records.comparing.plain_words import ruling_words, rulings_by_number
 from tally.records.vote_chain import preliminary

@@ -11,10 +11,11 @@ from tally.documents.layout import spread
 from tally.documents.words import attendance_words, date_words, reservation_words, sentences
 from tally.documents.words.ballot_words import ballot_layout
 from tally.documents.words.election_method import clauses, marking, signs_as_read
-from tally.documents.words.sentences import Figure, Part, Text
+from tally.documents.words.sentences import Figure, Text
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, Translate, say
 from tally.domain.moment import shown
+from tally.domain.recorded import Part
 from tally.records.vote_chain import preliminary
 from tally.rules.personnel_plan import PersonnelPlan
 

@@ -13,10 +13,11 @@ from pathlib import Path, PurePosixPath
 
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, info, warning
+from tally.domain.recorded import Record
 from tally.domain.regex import regex
 from tally.double_entry.settlement_sheet import SHEET
 from tally.records import journal
-from tally.records.beside.other_results import Record, elects_others
+from tally.records.beside.other_results import elects_others
 from tally.records.beside.workbooks import MOST_BYTES
 from tally.records.compared_files import FILE as COMPARED
 from tally.records.compared_files import files_of

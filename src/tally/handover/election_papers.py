@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
@@ -12,6 +12,7 @@ from tally.before.record import is_consulted, read_consulted
 from tally.documents.papers import FORMATS, PrintedPaper, print_papers
 from tally.domain.message import Translate, say
 from tally.domain.problem import Problem, Problems, Severity, errors_among, refuse
+from tally.domain.recorded import Record
 from tally.messages import translator
 from tally.records.corrected.corrections import corrections
 from tally.records.journal import noted_in
@@ -20,7 +21,6 @@ from tally.records.seal import sealing_figures
 from tally.records.store import FILE, REPLACED, read_record
 from tally.records.vote_chain import outdated_problems
 
-Record = Mapping[str, Any]
 _MOTIONS = {"选举办法": "method", "监票人": "scrutineers"}
 _TO_CANDIDATES = ("talks", "list_consent", "meeting", "appraisal", "examination", "decision", "request_candidates",
                   "approval_candidates", "nomination", "notice")  # fmt: skip

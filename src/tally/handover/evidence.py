@@ -14,10 +14,10 @@ from tally.ballots.rulings.rulings_file import SHEETS
 from tally.domain.election import Election
 from tally.domain.frozen import frozen
 from tally.domain.problem import Problems, place
+from tally.domain.recorded import Record
 from tally.double_entry.entry import Entry, read_entry
 from tally.double_entry.versions import Versions
 from tally.records import compared_files, journal, originals
-from tally.records.beside.other_results import Record
 from tally.records.beside.unused_ballots import as_counted
 from tally.records.lying_about import put_by_people
 from tally.records.seal import files_beside

@@ -18,6 +18,7 @@ from tally.ballots.rulings.rulings_file import SHEETS
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, Severity, errors_among, place, warning
+from tally.domain.recorded import Record
 from tally.double_entry.compare import compare
 from tally.double_entry.difference import Found, papers
 from tally.double_entry.settled_by_hand import cells_followed
@@ -28,7 +29,6 @@ from tally.handover.evidence import ENTRIES, MOST_FILES, Evidence, gathered
 from tally.handover.settled_entries import ASK, SEE_THE_PAPER, Settled, duly_settled
 from tally.records.afterwards.said_when_made import said_when_made
 from tally.records.beside.notes import notes_beside
-from tally.records.beside.other_results import Record
 from tally.records.beside.unused_ballots import MOST_BALLOTS, other_ballots, piles_of
 from tally.records.lying_about import unread_texts
 from tally.sheets.paths import SheetPath

@@ -23,6 +23,7 @@ from tally.domain.election import Election
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, errors_among, place
+from tally.domain.recorded import Record
 from tally.folder.election import FILE as ELECTION
 from tally.folder.election import read_election
 from tally.records import originals, understood
@@ -35,7 +36,6 @@ from tally.sheets.formats.xlsx import Spreadsheet
 from tally.sheets.table import address
 from tally.sheets.workbook import TABLES, Workbook, open_workbook
 
-Record = Mapping[str, Any]
 _Piles = TypeVar("_Piles")
 _PLACE = re.compile(r"(.*?)(?: › (.*))? (\d+行|[A-Z]+列)")
 

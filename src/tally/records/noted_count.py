@@ -7,13 +7,11 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from pathlib import Path
-from typing import Any
 
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, place
+from tally.domain.recorded import Record
 from tally.records import journal
-
-Record = Mapping[str, Any]
 
 
 def hashes(record: Record, roles: tuple[str, ...] = ()) -> dict[str, str]:

@@ -5,19 +5,17 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from pathlib import Path
-from typing import Any
 
 from tally.ballots.ballot_numbers import number_key
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import FEW, Problem, Problems, warning
+from tally.domain.recorded import Record
 from tally.double_entry.entry import Entry, compared_columns, read_entry
 from tally.records import journal
 from tally.records.originals import laid_out
 from tally.records.store import FILE, as_typed
 from tally.records.typed_since import moved_rulings
-
-Record = Mapping[str, Any]
 
 
 def undone(older: Record, record: Record, out: Path, election: Election) -> Iterator[Problem]:

@@ -9,11 +9,12 @@ from difflib import get_close_matches
 from tally.documents.words.attendance_words import too_few
 from tally.documents.words.collection_words import void
 from tally.documents.words.reservation_words import of_person
-from tally.documents.words.sentences import BASES, Part
+from tally.documents.words.sentences import BASES
 from tally.domain.frozen import frozen
 from tally.domain.kinds import Kind, Stage
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, error
+from tally.domain.recorded import Part
 from tally.names.normalise import normalise
 from tally.records.vote_chain import preliminary
 from tally.rules.book import RuleBook, Threshold

@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
-from typing import Any
+from collections.abc import Iterator
 
 from tally.documents.explaining.explain_person import Explanation, source_of
 from tally.documents.words.sentences import BASES
@@ -11,6 +10,7 @@ from tally.domain.election import Election
 from tally.domain.kinds import Kind
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems, error
+from tally.domain.recorded import Record
 from tally.rules.book import RuleBook, Source
 from tally.rules.catalogue import RULES
 from tally.rules.checks.finding import Verdict
@@ -23,7 +23,6 @@ GRADES = {
     "P": say("各地做法，不尽相同"),
     "U": say("依据薄弱，未经证实"),
 }
-Record = Mapping[str, Any]
 
 
 def explain_rule(

@@ -6,11 +6,10 @@ Those may be opened and saved: their bytes differ then, and not what they show.
 from __future__ import annotations
 
 import json
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
-from typing import Any
 
 from tally.documents.exports.proof import FILE as PROOF
 from tally.documents.exports.proof import (
@@ -27,6 +26,7 @@ from tally.documents.reprinted.sealed_earlier import SEALING, SEALING_FORMATS
 from tally.domain.installed import edition
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, Severity, error, errors_among, warning
+from tally.domain.recorded import Record
 from tally.folder.election import read_election
 from tally.records.originals import laid_out
 from tally.records.printed.paper_index import known_papers, papers_before, papers_of_a_count
@@ -39,7 +39,6 @@ from tally.records.sealed.seal_check import check_seal, dressed_up
 from tally.records.understood import EXPORTS
 from tally.sheets.shown.appearance import but_for, misleads
 
-Record = Mapping[str, Any]
 _QUOTED = ("/hands.json", "/checkin.json", "/plan.json")
 
 

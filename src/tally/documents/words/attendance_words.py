@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from tally.documents.words.sentences import Part, figure, share
+from tally.documents.words.sentences import figure, share
 from tally.domain.message import NOTHING, Message, say
+from tally.domain.recorded import Part
 
 
 def reached(quorum: Part, present: int, entitled: int) -> Message:

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from tally.documents.words.sentences import Part
 from tally.domain.message import NOTHING, Message, say
+from tally.domain.recorded import Part
 
 _COLUMNS = ((9, 3), (8, 4), (6, 6), (5, 8), (4, 10))  # how many stand to a row, up to which length of a name
 LEAST_A_ROW = 3

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from tally.documents.words.sentences import Part
 from tally.domain.message import Message, say
+from tally.domain.recorded import Part
 from tally.records.questions.split_votes import deciding_spellings
 from tally.records.sampling.vote_margin import places
 from tally.records.vote_chain import preliminary

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from tally.documents.words.sentences import Part
+from tally.domain.recorded import Part
 
 MARK = "TALLY1"
 MOST_BYTES = 1500

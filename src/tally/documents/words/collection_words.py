@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from tally.documents.words.attendance_words import held, too_few
-from tally.documents.words.sentences import Part, figure, surplus
+from tally.documents.words.sentences import figure, surplus
 from tally.domain.message import NOTHING, Message, say
+from tally.domain.recorded import Part
 
 REASONS = {
     "overvote": say("所选人数多于应选名额"),

@@ -11,8 +11,9 @@ from typing import Any
 
 from tally.documents.words import ballot_words
 from tally.documents.words.ballot_words import UNMARKED
-from tally.documents.words.sentences import BASES, BLANK, ORDERS, Part, ballot_order, figure, share, surplus
+from tally.documents.words.sentences import BASES, BLANK, ORDERS, ballot_order, figure, share, surplus
 from tally.domain.message import NOTHING, Message, say
+from tally.domain.recorded import Part
 from tally.rules.adopted_method import Settings
 
 Clause = tuple[Message, ...]

@@ -6,8 +6,9 @@ from collections.abc import Mapping
 from typing import Any
 
 from tally.documents.words.collection_words import void
-from tally.documents.words.sentences import Part, by_half, figure, in_order
+from tally.documents.words.sentences import by_half, figure, in_order
 from tally.domain.message import NOTHING, Message, say
+from tally.domain.recorded import Part
 from tally.records.vote_chain import preliminary
 
 

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from tally.documents.words.sentences import BASES, Part
+from tally.documents.words.sentences import BASES
 from tally.domain.message import Message, say
 from tally.domain.outcome import TO_CONFIRM
 from tally.domain.problem import Problem, error, warning
+from tally.domain.recorded import Part
 from tally.domain.reservations import UNCONFIRMED, WITHDRAWN, WITHOUT_HALF, reservations
 
 

@@ -8,12 +8,12 @@ from typing import Any
 from tally.domain.kinds import Kind
 from tally.domain.message import NOTHING, Message, say
 from tally.domain.offices import leading_office
+from tally.domain.recorded import Part
 from tally.records.vote_chain import preliminary
 from tally.rules.catalogue import RULES
 
 BLANK = "____"
 Figure = int | str
-Part = Mapping[str, Any]
 Text = Callable[[Message], str]
 
 BASES = {

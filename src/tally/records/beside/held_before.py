@@ -15,7 +15,7 @@ from tally.domain.election import Contest
 from tally.domain.message import say
 from tally.domain.outcome import Status
 from tally.domain.problem import Problem, Problems, warning
-from tally.records.beside.other_results import Record
+from tally.domain.recorded import Record
 from tally.records.journal import codes_expected
 from tally.records.store import FILE, parse_record
 from tally.records.succession import succession

@@ -16,10 +16,10 @@ from tally.ballots.weighty_words import UNDOES, bears_on_the_count, weight
 from tally.counting.canvass import Canvass
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems
+from tally.domain.recorded import Record
 from tally.domain.regex import regex
 from tally.names.titles import is_likely_name
 from tally.records.beside.other_candidates import is_against, short_lines
-from tally.records.beside.other_results import Record
 from tally.records.beside.workbooks import MOST_BYTES, left_with_the_congress
 from tally.records.lying_about import TEXTS, misnamed_workbooks, put_by_people, rooms
 from tally.records.printed.paper_index import is_a_paper

@@ -2,20 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterator
 from contextlib import suppress
 from pathlib import Path
-from typing import Any
 
 from tally.ballots.notes.other_occasion import WHOSE
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, warning
+from tally.domain.recorded import Record
 from tally.domain.regex import regex
 from tally.records.store import FILE, parse_record, read_record
 from tally.records.vote_chain import seen_from
 
-Record = Mapping[str, Any]
 _ANOTHER_END = regex(rb': "(rehearsal|preliminary)"')
 _REMEDY = say("核对哪一份是改好的；要计另一份的，重新计票")
 

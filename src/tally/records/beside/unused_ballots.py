@@ -29,11 +29,12 @@ from tally.domain.count import AnyPile, Count
 from tally.domain.election import Contest, Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, info, warning
+from tally.domain.recorded import Record
 from tally.domain.regex import regex
 from tally.folder.election import FILE as ELECTION
 from tally.folder.election import read_election
 from tally.records import journal
-from tally.records.beside.other_results import Record, elects_others, other_people
+from tally.records.beside.other_results import elects_others, other_people
 from tally.records.beside.parts import (
     TELLING,
     Part,

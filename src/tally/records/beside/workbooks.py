@@ -10,11 +10,12 @@ from pathlib import Path
 from tally.ballots.files.paths import SUFFIXES
 from tally.ballots.rulings.rulings_file import SHEETS
 from tally.domain.problem import Problems
+from tally.domain.recorded import Record
 from tally.domain.regex import regex
 from tally.folder.election import FILE as ELECTION
 from tally.folder.roster import ROSTER
 from tally.records import journal
-from tally.records.beside.other_results import Record, latest_first
+from tally.records.beside.other_results import latest_first
 from tally.records.lying_about import filled_in, put_by_people, rooms, saved_above
 from tally.records.store import ENTRIES
 from tally.records.typed_since import BY_HAND, written

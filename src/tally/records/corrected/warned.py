@@ -2,10 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Any
+from tally.domain.recorded import Part
 
-Part = Mapping[str, Any]
 _OF_LOOKS = frozenset({"T317", "T348", "T803", "T805", "T808"})  # hidden, shown through a format, drawn over
 
 

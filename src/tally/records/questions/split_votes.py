@@ -5,16 +5,15 @@ It follows from the record alone, so the counters' screen, `verify` and the anno
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from itertools import product
 from operator import ne
-from typing import Any
 
 from tally.domain.count import ahead
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, warning
+from tally.domain.recorded import Part
 
-Part = Mapping[str, Any]
 _MOST_PEOPLE = 64
 
 

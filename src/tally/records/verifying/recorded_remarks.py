@@ -10,10 +10,9 @@ from itertools import filterfalse
 from typing import Any
 
 from tally.domain.outcome import Status
+from tally.domain.recorded import Record
 from tally.folder.roster import ROSTER
 from tally.records.places.partial import OF_THE_PLACE
-
-Record = Mapping[str, Any]
 
 
 def comparable(record: Record, again: Record) -> tuple[list[Any], list[Any], list[Any]]:

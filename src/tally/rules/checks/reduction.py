@@ -6,8 +6,8 @@ from collections.abc import Iterator
 
 from tally.domain.message import say
 from tally.domain.problem import place
+from tally.domain.recorded import Part
 from tally.rules.checks.finding import Case, Finding, after, judged, told, untested
-from tally.rules.checks.result import Part
 from tally.rules.share import Share
 
 

@@ -2,19 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
-from typing import Any
+from collections.abc import Iterator
 
 from tally.domain.election import Contest
 from tally.domain.kinds import Kind, Stage
 from tally.domain.message import NOTHING, Message, say
 from tally.domain.problem import Severity, place
+from tally.domain.recorded import Part
 from tally.names.namesakes import keys_meant
 from tally.rules.checks.finding import Case, Finding, after, holds, judged, told, untested
 from tally.rules.share import Share
 
 RESULT = "result.json"
-Part = Mapping[str, Any]
 
 
 def figures_of(contest: Part) -> list[tuple[str, int, bool]]:

@@ -5,7 +5,7 @@ A batch names no voter: rows carry the number given at the counting table and th
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import field, replace
 from enum import IntEnum, StrEnum
 from itertools import groupby
@@ -14,6 +14,7 @@ import numpy as np
 import numpy.typing as npt
 
 from tally.domain.frozen import frozen
+from tally.domain.message import Message, say
 
 Marks = npt.NDArray[np.uint8]
 
@@ -30,6 +31,14 @@ class VoidReason(StrEnum):
 
 
 VOID_REASONS: tuple[VoidReason, ...] = tuple(VoidReason)
+WHY_VOID: Mapping[str, Message] = {  # as papers say it; a record has the reasons as texts
+    VoidReason.OVERVOTE: say("所选人数多于应选名额"),
+    VoidReason.UNREADABLE: say("无法辨认"),
+    VoidReason.WRONG_FORM: say("非本次选票"),
+    VoidReason.MARKED: say("有记号"),
+    VoidReason.DAMAGED: say("破损"),
+    VoidReason.OTHER: say("其他"),
+}
 
 
 class Choice(IntEnum):

@@ -11,8 +11,7 @@ from tally.ballots.ballot_numbers import number_key
 from tally.counting.kernel import doubtful_ballots, judge_all, void_reasons
 from tally.counting.writeins import WriteInRules, Written, judge
 from tally.documents.explaining.explain_person import Explanation, source_of
-from tally.documents.words.collection_words import REASONS
-from tally.domain.ballot import VOID_REASONS, Batch, Choice, VoidReason
+from tally.domain.ballot import VOID_REASONS, WHY_VOID, Batch, Choice, VoidReason
 from tally.domain.election import Contest, Election
 from tally.domain.legend import Mark
 from tally.domain.message import Message, say
@@ -177,7 +176,7 @@ def _verdict(reason: VoidReason | None, book: RuleBook) -> Message:
     if reason is None:
         return say("有效票（{source}）。", source=source_of(book, "V3"))
     rule = RULE_OF_REASON.get(reason, "b7")
-    return say("无效票：{reason}（{source}）。", reason=REASONS[reason.value], source=source_of(book, rule))
+    return say("无效票：{reason}（{source}）。", reason=WHY_VOID[reason], source=source_of(book, rule))
 
 
 def _waiting(names: Written | None) -> Iterator[Message]:

@@ -6,17 +6,9 @@ from collections.abc import Mapping
 
 from tally.documents.words.attendance_words import held, too_few
 from tally.documents.words.sentences import figure, surplus
+from tally.domain.ballot import WHY_VOID
 from tally.domain.message import NOTHING, Message, say
 from tally.domain.recorded import Part
-
-REASONS = {
-    "overvote": say("所选人数多于应选名额"),
-    "unreadable": say("无法辨认"),
-    "wrong_form": say("非本次选票"),
-    "marked": say("有记号"),
-    "damaged": say("破损"),
-    "other": say("其他"),
-}
 
 
 def void(contest: Part) -> Message:
@@ -138,6 +130,6 @@ def void_reasons(found: Mapping[str, int]) -> Message:
     return say(
         "（{reasons}）",
         reasons=tuple(
-            say("{reason}{count}张", reason=words, count=found[key]) for key, words in REASONS.items() if key in found
+            say("{reason}{count}张", reason=words, count=found[key]) for key, words in WHY_VOID.items() if key in found
         ),
     )

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from tally.domain.ballot import WHY_VOID
 from tally.domain.message import Message, say
 
 ONLY_PLACES = frozenset({"contests", "candidates", "write_ins", "ballots", "outcome", "majority", "method", "election"})
@@ -197,12 +198,7 @@ VALUES: Mapping[str, Message] = {
     "entries": say("两份录入"),
     "official": say("正式选举"),
     "rehearsal": say("演练"),
-    "overvote": say("所选人数多于应选名额"),
-    "unreadable": say("无法辨认"),
-    "wrong_form": say("非本次选票"),
-    "marked": say("有记号"),
-    "damaged": say("破损"),
-    "other": say("其他"),
+    **WHY_VOID,
     "blank-first": say("空格在前"),
     "ballots": say("选票"),
     "candidates": say("候选人名单"),

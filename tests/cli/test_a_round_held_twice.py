@@ -52,6 +52,14 @@ def test_a_third_round_from_the_first(out: str, first: Path) -> None:
     assert LOST in tally("report", "--only", "D12", "--format", "txt", cwd=third).err
 
 
+@pytest.mark.parametrize("command", ["verify", "seal"])
+def test_whoever_verifies_or_seals_that_round_is_told_too(command: str, first: Path) -> None:
+    assert LOST not in tally("verify", cwd=first / "next/further").err
+    tally("next", "--out", "next2", cwd=first)
+    voted(first / "next2/further", ["×○○"] * 7 + ["○○×"] * 3)
+    assert tally(command, cwd=first / "next2/further").err.count(LOST) == 1
+
+
 @pytest.mark.parametrize("record", [None, "{}", "[1"])
 def test_a_copy_of_the_same_round(record: str | None, first: Path) -> None:
     copy = shutil.copytree(first / "next/further", first / "next/备份")

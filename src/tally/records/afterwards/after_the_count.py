@@ -36,7 +36,7 @@ def ballots_changed(record: Mapping[str, Any], folder: Path | None) -> list[Prob
         return []
     found, remedy = say("计票以后改动过，文书上仍是改动前的结果"), say("先照上次的命令重新计票，再打印文书")
     changed = [warning("T698", path, found, remedy) for path in changed_files(record, folder)]
-    said = [*changed, *corrected_elsewhere(record, folder), *corrected_in_tables(folder), *held_before(record, folder)]
+    said = [*changed, *corrected_elsewhere(record, folder), *corrected_in_tables(folder)]
     return with_later_signs(said, record, folder)
 
 
@@ -60,10 +60,11 @@ def replaced_since(path: Path) -> list[Problem]:
 
 
 def corrected_elsewhere(record: Mapping[str, Any], folder: Path) -> list[Problem]:
-    """Warn of corrections outside the files that were counted: counting those again does not find them."""
+    """Warn of corrections outside the files that were counted, and of the same vote in another folder: counting those
+    files again mends neither."""
     said = [*superseded(record, folder), *later_results(record, folder), *changed_before(record, folder)]
     named = {str(name) for problem in said for name in (problem.place, *problem.found.values.values())}
-    return [*said, *later_work(record, folder, named), *notes_beside(record, folder)]
+    return [*said, *later_work(record, folder, named), *notes_beside(record, folder), *held_before(record, folder)]
 
 
 def changed_files(record: Mapping[str, Any], folder: Path, roles: Container[str] = _TYPED) -> list[str]:

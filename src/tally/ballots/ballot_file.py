@@ -16,6 +16,7 @@ from tally.ballots.by_hand.results import is_read, of_more_ballots
 from tally.ballots.by_hand.totals import not_their_own
 from tally.ballots.columnar.column_file import read_whole
 from tally.ballots.headings import COVER
+from tally.ballots.heaps.equal_ballots import added_by_heaps, most_added, too_many_added
 from tally.ballots.layouts.layout import Part, is_of
 from tally.ballots.layouts.tallies.tally_blocks import MOST_PILES, is_sum, sums_up, too_many_piles
 from tally.ballots.layouts.tallies.tally_sheet import without_sums
@@ -132,10 +133,8 @@ def read_workbook(
             reading.figures.append(workbook.grid(name))  # of the ballots just read: compared, and not counted again
         elif not read_sheet(workbook, name, contests, target, shown, election, skip, reading):
             strange.append(name)
-        if len(reading.piles) > MOST_PILES:
-            return BallotFile(
-                None, problems=(too_many_piles(shown),), refused=frozenset(one.id for one in election.contests)
-            )
+        if excess := _beyond_measure(reading.piles, shown, election):
+            return BallotFile(None, problems=(excess,), refused=frozenset(one.id for one in election.contests))
     votes_beside_ballots(workbook, election, reading)
     if target.sheet is None:
         reading.aside += (grid for name, _ in beside if name.strip() == AGREEMENT for grid in _added(workbook, name))
@@ -185,6 +184,14 @@ def read_workbook(
         tuple(not_their_own(by_hand, reading.piles, election, reading.problems)),
         (*reading.unused, *(one for sheet in unread for one in sheet)),
     )
+
+
+def _beyond_measure(piles: Sequence[AnyPile], shown: str, election: Election) -> Problem | None:
+    """Return why no further sheet is read: work must not grow faster than the file."""
+    if len(piles) > MOST_PILES:
+        return too_many_piles(shown)
+    added = sum(added_by_heaps(pile) for pile in piles if isinstance(pile, Batch))
+    return too_many_added(shown, sum(one.ballots for one in piles)) if added > most_added(election.contests) else None
 
 
 def _is_written_on(rulings: Table) -> bool:

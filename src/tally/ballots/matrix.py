@@ -5,6 +5,7 @@ The reader is a chain of steps, each named for the mistake it catches. Marks are
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import replace
 
 import numpy as np
@@ -153,14 +154,14 @@ def read_matrix(
     )
     entire = entire or not stretch
     if entire:
-        problems += _in_a_row(grid, headings, contest, batch) or said_by_number(
-            _in_a_row(grid, headings, contest, put_back(batch))
+        problems += _in_a_row(grid, headings, contest, batch, found) or said_by_number(
+            _in_a_row(grid, headings, contest, put_back(batch), found)
         )
     if headings.checks and not guessed:
         from tally.ballots.checked_columns import against_checks
 
         problems += against_checks(grid, headings, rows, Pile(contest, batch))
-    batch, weighed = with_equal_ballots(grid, headings, rows, batch)
+    batch, weighed = with_equal_ballots(grid, headings, rows, batch, contest)
     problems += weighed
     if errors_among(problems):
         return Sheet(None, tuple(problems))
@@ -177,13 +178,18 @@ def read_matrix(
     return Sheet(batch, tuple(problems), batch.ballots - firsts[len(firsts) - len(tail)], tuple(tail))
 
 
-def _in_a_row(grid: Grid, headings: Headings, contest: Contest, batch: Batch | None) -> list[Problem]:
-    """Warn of cells one below the other that seem not to be typed, or filled down."""
+def _in_a_row(
+    grid: Grid, headings: Headings, contest: Contest, batch: Batch | None, said: Sequence[Problem]
+) -> list[Problem]:
+    """Warn of cells one below the other that seem not to be typed, or filled down; not of rows of which it was `said`
+    that nobody typed them."""
     if batch is None or batch.rows is None:
         return []
     lines = batch.rows[: MOST + 1].tolist()
     untyped = told_of_untyped(grid, headings.candidates, lines, batch.marks, contest)
-    return untyped or told_of_filling(grid, headings, lines, batch.marks)
+    return untyped or told_of_filling(
+        grid, headings, lines, batch.marks, but_empty=any(one.code == "T684" for one in said)
+    )
 
 
 def is_mark(text: str, method: Method) -> bool:

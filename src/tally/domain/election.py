@@ -114,7 +114,7 @@ class Contest:
 
     `withdrawn` are those who left the list before the vote, None where nothing is said of it (M15).
     `eligible` and `ineligible` are those written in (w9) or withdrawn of whom people said whether they may be elected.
-    `deputies_only`: the post is filled from the deputies (W16).
+    `deputies_only`: the post is filled from the deputies (W16). `electors` (应到) bounds the work of readers.
     `members` are those elected to the body whose plenary votes, name by key, where a record names them (W15);
     `heads` the posts that the first plenary of the body elected here will fill. `namesakes` are the keys of persons of
     one name who are told apart by a note, 李明（镇政府）, with the candidate (by index) each of them is, if any.
@@ -146,6 +146,7 @@ class Contest:
     pool: Annotated[str | None, Setting("全会选举：从哪一份记录的当选人里选")] = None
     reduce_seats: Annotated[ReducedSeats | None, Setting("选不足时，决定减少名额")] = None
     deputies_only: bool = False
+    electors: int = field(default=0, compare=False)
     members: Mapping[str, str] | None = None
     heads: Annotated[Mapping[str, int], Setting("第一次全会要选的职务和人数，如 heads.书记 = 1", least=1)] = field(
         default_factory=dict

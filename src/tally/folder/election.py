@@ -78,7 +78,10 @@ def read_election(path: Path, *, before_the_vote: bool = False) -> Election:
         rules=book.id,
         attendance=attendance,
         method=method,
-        contests=tuple(_with_namesakes(contest, people or (), previous) for contest in contests),
+        contests=tuple(
+            replace(_with_namesakes(contest, people or (), previous), electors=attendance.entitled or 0)
+            for contest in contests
+        ),
         rule_file=data["rules"] if _is_a_file(data["rules"]) else "",
         roster=people,
         inputs=tuple(dict.fromkeys(file.inputs)),

@@ -88,7 +88,7 @@ def _part(
     rows = np.arange(row + 1, last_filled(grid, range(grid.columns)) + 1, dtype=np.int64)
     rows, problems = without_foot(grid, rows, number, columns)
     problems += suspicious(grid, rows, looked_at)
-    weighted, remarks = ballots_of_rows(grid, weight, rows)
+    weighted, remarks = ballots_of_rows(grid, weight, rows, contest)
     problems += remarks
     problems += withheld(grid, number, rows)
     number = number if len(weighted) == len(rows) else None

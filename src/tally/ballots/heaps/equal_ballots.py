@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 
 import numpy as np
 
@@ -16,6 +16,7 @@ from tally.ballots.heaps.several_numbers import A_HEAP, several_numbers
 from tally.ballots.suspicion import each
 from tally.ballots.team_column import teams_of
 from tally.domain.ballot import Batch, Choice
+from tally.domain.election import Contest
 from tally.domain.legend import Mark, fold
 from tally.domain.message import NOTHING, Message, say
 from tally.domain.numerals import number_in_words
@@ -27,6 +28,7 @@ from tally.sheets.grid import Grid
 
 MOST_BALLOTS = 10_000_000
 MOST_EQUAL = 1_000_000  # ballots of one sheet, where rows stand for several
+_UNANNOUNCED = 50_000  # ballots and names that 张数 may add to a file however few may vote: each costs time
 _NUMBER = r"(\d{1,7}|[一两二三四五六七八九十]{1,3})"
 _BALLOTS = regex(rf"(?<![第\d一二三四五六七八九十百]){_NUMBER}(?:张|份|票|人(?=都?这样[投选画]))")
 _SAME = "同样|相同|一样|同上|下同|[同此]类|这样的|同此"
@@ -39,7 +41,9 @@ _SEVERAL = regex(rf"(?:共|计|合计|共计|有|以上|此票)*(?=[×xX*]|.*[�
 _WITHHELD = regex(r"redact|aggregat|\*{2,}", re.IGNORECASE)
 
 
-def with_equal_ballots(grid: Grid, headings: Headings, rows: Rows, batch: Batch) -> tuple[Batch, list[Problem]]:
+def with_equal_ballots(
+    grid: Grid, headings: Headings, rows: Rows, batch: Batch, contest: Contest
+) -> tuple[Batch, list[Problem]]:
     """Return the ballots of `rows` with each as often as the 张数 of its row says (once where it is empty), which is
     said (T325).
 
@@ -73,6 +77,8 @@ def with_equal_ballots(grid: Grid, headings: Headings, rows: Rows, batch: Batch)
         if any(grid.text(row, column).strip() == "0" for row in wrong):
             remedy = say("一张也没有的，删去那一行。{remedy}", remedy=remedy)
         return batch, each(wrong, lambda row: _no_number(grid, row, column, remedy))
+    if _added(batch, times) > most_added([contest]):
+        return batch, [too_many_added(grid.place(int(rows[times.argmax()]), column), int(times.sum()))]
     number = batch.numbers[first] if batch.numbers else ""
     found = say("有{rows}行各代表几张同样的票，共{ballots}张", rows=len(several), ballots=int(times[several].sum()))
     named = say("其中每一张的票号写作 {first}、{second}……", first=f"{number}/1", second=f"{number}/2")
@@ -85,6 +91,31 @@ def with_equal_ballots(grid: Grid, headings: Headings, rows: Rows, batch: Batch)
         found = say("每一行的张数都恰是这一行赞成的人数，却当作同样的票计入了")
         said.append(warning("T857", where, found, say("是每张票选了几人的，表头改为“已选”")))
     return batch.repeated(times), said
+
+
+def most_added(contests: Iterable[Contest]) -> int:
+    """Return how many ballots and names 张数 may add to the rows of one file. A few bytes can ask for a million, so
+    beyond any hall they are made only where the settings expect so many."""
+    return _UNANNOUNCED + sum((2 + one.seats) * max(one.electors, one.collected or 0) for one in contests)
+
+
+def added_by_heaps(batch: Batch) -> int:
+    """Return how many ballots of a pile have no row of their own, with the names written on them."""
+    if batch.nth is None:
+        return 0
+    return int(np.count_nonzero(batch.nth > 1)) + sum(int(batch.nth[name.ballot]) > 1 for name in batch.write_ins)
+
+
+def _added(batch: Batch, times: Rows) -> int:
+    return int(times.sum()) - len(times) + sum(int(times[name.ballot]) - 1 for name in batch.write_ins)
+
+
+def too_many_added(where: str, ballots: int) -> Problem:
+    """Return the problem of more ballots by 张数 than `most_added` allows (T385)."""
+    found = say("照“张数”一列，至少有{count}张票，多得出奇", count=ballots)
+    return error(
+        "T385", where, found, say("核对张数；确有这么多的，在选举目录的 election.toml 写明应到人数（entitled）")
+    )
 
 
 def row_of_each_ballot(grid: Grid, headings: Headings, rows: Rows) -> Rows:
@@ -189,7 +220,7 @@ def _are_mostly(texts: Sequence[str], numbers: Sequence[int]) -> bool:
     return MOSTLY * others <= sum(text == number != "1" for text, number in filled)
 
 
-def ballots_of_rows(grid: Grid, column: int | None, rows: Rows) -> tuple[Rows, list[Problem]]:
+def ballots_of_rows(grid: Grid, column: int | None, rows: Rows, contest: Contest) -> tuple[Rows, list[Problem]]:
     """Return each row of an export as often as it stands for a ballot, which is said (T325); T385 for what is no such
     number."""
     if column is None:
@@ -200,6 +231,8 @@ def ballots_of_rows(grid: Grid, column: int | None, rows: Rows) -> tuple[Rows, l
     total = int(counts.sum())
     if total > MOST_BALLOTS:
         problems.append(_no_number(grid, int(rows[counts.argmax()]), column, remedy))
+    elif total - len(rows) > most_added([contest]):
+        problems.append(too_many_added(grid.place(int(rows[counts.argmax()]), column), total))
     if problems or total == len(rows):
         return rows, problems
     said = say("{rows}行按张数一列代表{ballots}张票；各行的编号不是票号，没有读", rows=len(rows), ballots=total)

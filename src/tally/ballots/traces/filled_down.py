@@ -174,10 +174,14 @@ def _mixed(column: Marks, first: int, last: int) -> bool:
     )
 
 
-def told_of_filling(grid: Grid, headings: Headings, rows: Sequence[int], marks: Marks) -> list[Problem]:
-    """Warn of a stretch that seems to be filled down (T883)."""
+def told_of_filling(
+    grid: Grid, headings: Headings, rows: Sequence[int], marks: Marks, *, but_empty: bool
+) -> list[Problem]:
+    """Warn of a stretch that seems to be filled down (T883); with `but_empty` not of rows without any sign."""
     found = filled_down(marks)
     if found is None:
+        return []
+    if but_empty and grid.blank()[grid.codes[np.ix_(headings.candidates, rows[found.first : found.last])]].all():
         return []
     first, last, count = rows[found.first], rows[found.last - 1], found.last - found.first
     if found.candidate is None:

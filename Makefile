@@ -92,6 +92,7 @@ copies: $(READY)
 	$(BIN)/python tests/trust/thinned_piles.py 10000
 	$(BIN)/python tests/trust/contained_piles.py 10000
 	$(BIN)/python tests/trust/edited_stretches.py 10000
+	$(BIN)/python tests/trust/resorted_anywhere.py 10000
 	$(BIN)/python tests/trust/typed_twice.py 10000
 	$(BIN)/python tests/trust/stacked_piles.py 10000
 	$(BIN)/python tests/trust/added_up.py 10000

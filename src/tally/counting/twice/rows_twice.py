@@ -12,11 +12,19 @@ from tally.counting.heaps import are_stacked, beside_heaps
 from tally.counting.patterns import NO_PATTERNS, TOLD_BY, Order, order_of
 from tally.counting.pieces import PileCount
 from tally.counting.twice.likely_places import in_a_likely_place
-from tally.counting.twice.pasted_twice import MOST, Pasted, pasted_twice, pasted_with_edits, perhaps_pasted
+from tally.counting.twice.pasted_twice import (
+    MOST,
+    ONCE_IN,
+    SAID_ONCE_IN,
+    Pasted,
+    pasted_twice,
+    pasted_with_edits,
+    perhaps_pasted,
+)
 from tally.counting.twice.rare_rows import rare_rows
 from tally.counting.twice.similar_piles import abreast
 from tally.counting.twice.sorted_and_edited import sorted_and_edited
-from tally.counting.twice.sorted_stretch import is_a_sorted_copy, sorted_anew
+from tally.counting.twice.sorted_stretch import is_a_sorted_copy, one_is_mixed, sorted_anew, sorted_anywhere
 from tally.counting.twice.typed_again import TypedAgain, typed_again
 from tally.counting.twice.unnamed_copies import each_twice, in_pairs, is_certain, repeated, turned_over
 from tally.domain.ballot import Marks
@@ -132,9 +140,7 @@ def _unnamed(election: Election, parts: Parts, among: int) -> Iterator[Problem]:
         elif again := again or turned_over(order, among):
             yield _in_any_order(election, again, ballots)
         elif again := sorted_anew(orders, among):
-            told = _in_any_order(election, again, ballots)
-            within = ballots[again.first].pile == ballots[again.second + again.length - 1].pile  # else piles are named
-            yield replace(told, severity=Severity.ERROR) if within and is_a_sorted_copy(order, again, among) else told
+            yield _sorted_copy(election, order, again, ballots, among)
         elif again := in_a_likely_place(order, among):
             yield _in_any_order(election, again, ballots)
         elif each_twice(order, among):
@@ -147,6 +153,16 @@ def _unnamed(election: Election, parts: Parts, among: int) -> Iterator[Problem]:
             )
             if not piles[own[0].part].patterns.heaped:  # there equal ballots are neighbours because their row says so
                 yield _warned(election, own[0], found)
+
+
+def _sorted_copy(election: Election, order: Order, again: Pasted, ballots: Sequence[_Ballot], among: int) -> Problem:
+    told = _in_any_order(election, again, ballots)
+    return _refused_if(told, again, ballots, certain=is_a_sorted_copy(order, again, among))
+
+
+def _refused_if(told: Problem, again: Pasted, ballots: Sequence[_Ballot], *, certain: bool) -> Problem:
+    within = ballots[again.first].pile == ballots[again.second + again.length - 1].pile  # else piles are named
+    return replace(told, severity=Severity.ERROR) if within and certain else told
 
 
 def _in_any_order(election: Election, again: Pasted, ballots: Sequence[_Ballot]) -> Problem:
@@ -246,18 +262,23 @@ def _edited_across(election: Election, parts: Parts) -> Iterator[Problem]:
 
 
 def _sorted_too(election: Election, parts: Parts) -> Iterator[Problem]:
-    """Warn of a bundle that stands twice in another order: but for a few ballots, or a small one (T322)."""
+    """Warn of a bundle that stands twice in another order: but for a few ballots, a small one, or anywhere (T322)."""
+    among = len(election.contests)
     for _, piles in _of_each_contest(election, parts):
         orders = [pile.patterns.order for pile in piles.values()]
         ballots = _in_turn((name, pile.name, pile.patterns.order) for name, pile in piles.items())
-        if again := sorted_and_edited(orders, len(election.contests)):
+        order = np.concatenate(orders)
+        if again := sorted_and_edited(orders, among):
             at, both = _both(again, ballots)
             found = say(
                 "第{second}张起的{count}张票，和 {other} 第{first}张起的几乎相同（不论次序）：可能是同一摞票", **both
             )
-            yield _warned(election, at, found)
-        elif again := sorted_anew(orders, len(election.contests), small=True):
+            certain = sorted_and_edited(orders, among * ONCE_IN // SAID_ONCE_IN) == again and one_is_mixed(order, again)
+            yield _refused_if(_warned(election, at, found), again, ballots, certain=certain)
+        elif again := sorted_anew(orders, among, small=True):
             yield _in_any_order(election, again, ballots)
+        elif again := sorted_anywhere(order, among):
+            yield _sorted_copy(election, order, again, ballots, among)
 
 
 def _unless_other_rows(election: Election, name: str) -> Message:

@@ -10,7 +10,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from itertools import accumulate, chain, pairwise
+from itertools import accumulate, chain, islice, pairwise
 from math import comb, prod
 
 import numpy as np
@@ -27,6 +27,7 @@ _KINDS = 5  # of patterns: fewer are dealt evenly too often
 _REFUSED, _REFUSED_HERE = 1_000_000, 10_000
 _SMALL, _SMALLEST = 10, 20  # ballots of a bundle: of fewer the same figures tell nothing; and of any other stretch
 _LONGEST = 256  # ballots at one end of a pile that are looked for in every other place
+_HALL, _LOOKED_AT = 512, 200  # ballots among which all places are tried; pairs of stretches, the longest first
 
 Bounds = Sequence[tuple[int, int]]
 
@@ -47,9 +48,36 @@ def sorted_anew(piles: Sequence[Order], among: int = 1, *, small: bool = False) 
     for found, tried in chain(_bundles(sums, bounds, sizes), () if small else _ends(sums, bounds)):
         shares = not (len(order) % found.length or found.first % found.length or found.second % found.length)
         here = (_OF_SHARES if shares else SAID_ONCE_IN) * among
-        if _is_rarer(order, found, here, _ONCE_IN * among * tried) and (not small or _one_is_mixed(order, found)):
+        if _is_rarer(order, found, here, _ONCE_IN * among * tried) and (not small or one_is_mixed(order, found)):
             return found
     return None
+
+
+def sorted_anywhere(order: Order, among: int = 1) -> Pasted | None:
+    """Return two stretches of just the same ballots wherever they stand: teams of any size may have typed one sheet.
+
+    >>> box = np.array([*map(int, str(7**150))], dtype=np.uint32) * 3 + np.arange(127, dtype=np.uint32) % 3
+    >>> sorted_anywhere(np.concatenate([box[:70], np.sort(box[21:58]), box[70:]])), sorted_anywhere(box)
+    (Pasted(first=21, second=70, length=37), None)
+    """
+    if len(order) > _HALL or len(np.unique(order)) < _KINDS:
+        return None
+    sums = np.concatenate([np.zeros(1, dtype=np.uint64), keys(order).cumsum()])
+    sizes = range(len(order) // 2, _SMALLEST - 1, -1)
+    tried = sum(comb(len(order) - 2 * size + 2, 2) for size in sizes)
+    for found in islice((one for size in sizes for one in _equal_stretches(sums, size)), _LOOKED_AT):
+        if _is_rarer(order, found, SAID_ONCE_IN * among, _ONCE_IN * among * tried) and one_is_mixed(order, found):
+            return found
+    return None
+
+
+def _equal_stretches(sums: Keys, size: int) -> Iterator[Pasted]:
+    """Yield for each choice of ballots that two stretches of a size hold the first and the last, if these lie apart."""
+    held = sums[size:] - sums[:-size]
+    firsts, from_below = (np.unique(some, return_index=True)[1] for some in (held, held[::-1]))
+    lasts = len(held) - 1 - from_below
+    for at in np.flatnonzero(lasts - firsts >= size).tolist():
+        yield Pasted(int(firsts[at]), int(lasts[at]), size)
 
 
 def is_a_sorted_copy(order: Order, found: Pasted, among: int = 1) -> bool:
@@ -58,7 +86,7 @@ def is_a_sorted_copy(order: Order, found: Pasted, among: int = 1) -> bool:
     Stacks that were dealt out evenly agree honestly; so one of the two has to lie as ballots come out of a box.
     """
     places = len(order) ** 3  # where each begins, and how long they are
-    return _is_rarer(order, found, _REFUSED_HERE * among, _REFUSED * among * places) and _one_is_mixed(order, found)
+    return _is_rarer(order, found, _REFUSED_HERE * among, _REFUSED * among * places) and one_is_mixed(order, found)
 
 
 def _is_rarer(order: Order, found: Pasted, here: int, anywhere: int) -> bool:
@@ -72,7 +100,8 @@ def _is_rarer(order: Order, found: Pasted, here: int, anywhere: int) -> bool:
     return anywhere * even < deals or anywhere * drawn < comb(len(order) - found.length, found.length)
 
 
-def _one_is_mixed(order: Order, found: Pasted) -> bool:
+def one_is_mixed(order: Order, found: Pasted) -> bool:
+    """Whether one of two stretches lies as ballots come out of a box."""
     return not all(lie_together(order[at : at + found.length], 2) for at in (found.first, found.second))
 
 

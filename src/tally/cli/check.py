@@ -36,6 +36,7 @@ def command(
     from tally.cli.result import show_beside_lists
     from tally.folder.election import read_election
     from tally.folder.location import find_election
+    from tally.folder.set_apart import gone_by_the_list
     from tally.handover.election_papers import vote_on_method
     from tally.records.atomic import SEAL
     from tally.records.beside.other_candidates import margin_in_doubt
@@ -45,7 +46,7 @@ def command(
 
     read = read_election(find_election(election))
     show_beside_lists(console, read)
-    console.tell((*read.remarks, *margin_in_doubt(read)))
+    console.tell((*read.remarks, *margin_in_doubt(read), *gone_by_the_list(read)))
     book = rule_book(read)
     record = None if before and not after else _record(read.folder, asked=after)
     sealed = (read.folder / "out" / SEAL).is_file()

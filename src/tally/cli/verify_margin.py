@@ -143,9 +143,10 @@ def _with_names(sentence: Message, contest: Contest) -> Message:
 
 def _doubts(election: Election, book: RuleBook) -> Iterator[Problem]:
     """Yield what speaks against the list whose margin is proved: other files, the roster, changes not saved."""
+    from tally.folder.set_apart import gone_by_the_list
     from tally.records.beside.other_candidates import margin_in_doubt
 
-    yield from margin_in_doubt(election)
+    yield from (*margin_in_doubt(election), *gone_by_the_list(election))
     if election.roster:
         from tally.rules.checks.run import run
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Container, Iterator
 from dataclasses import replace
 
-from tally.ballots.notes.unused_text import Unused, beside_candidates, remarks_on_candidates
+from tally.ballots.notes.unused_text import Unused, beside_candidates, headings_of_few, remarks_on_candidates
 from tally.domain.election import Election
 from tally.domain.regex import regex
 from tally.sheets.annotations import NO_MORE
@@ -20,6 +20,7 @@ def beside_lists(election: Election, sheets: Container[str]) -> Iterator[Unused]
     """Yield the remarks on candidates, and the lines of the lists' own `sheets` (places) that not every list has.
     Other sheets of their workbooks may tell of kin or health."""
     yield from remarks_on_candidates(election, election.remarks)
+    yield from headings_of_few(election)
     for one in beside_candidates(election):
         if one.place in sheets and (texts := tuple(text for text in one.texts if not _is_on_every_list(text))):
             yield replace(one, texts=texts, count=len(texts))

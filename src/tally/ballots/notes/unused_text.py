@@ -32,6 +32,7 @@ from tally.domain.frozen import frozen
 from tally.domain.problem import Problem, Problems
 from tally.domain.regex import regex
 from tally.domain.text_width import quoted
+from tally.folder.set_apart import set_apart
 from tally.names.brackets import describes
 from tally.names.normalise import NOTE, name_key
 from tally.names.titles import is_likely_name, with_title_in_brackets
@@ -241,6 +242,7 @@ def beside_candidates(election: Election) -> Iterator[Unused]:
     people = [who.key for contest in election.contests for who in contest.candidates]
     told = " ".join(str(one.found.values.get("remark")) for one in election.remarks if one.code == "T279")
     listed = {"姓名", "name", *map(name_key, own)}
+    yield from headings_of_few(election)
     for name in dict.fromkeys(file.path for file in election.inputs if file.role == "candidates"):
         with suppress(Problems):  # a list in a text
             book = open_workbook(election.folder / name, name)
@@ -257,6 +259,14 @@ def beside_candidates(election: Election) -> Iterator[Unused]:
                 elif rows[1:] and not holds_rulings(grid.sheet) and not any(map("".join(chain(*rows)).count, people)):
                     heads = next((texts for texts in rows if NUMBER_HEADING in texts), [NUMBER_HEADING])
                     yield from _notes(grid, (quoted_line(heads), *_undoing(rows)), own)  # the rest may be of people
+
+
+def headings_of_few(election: Election) -> Iterator[Unused]:
+    """Yield the headings that set few candidates apart, where no warning does. Who is meant stays off the screen."""
+    told = {name_key(str(one.found.values.get("name"))) for one in election.remarks if one.code == "T279"}
+    for one in set_apart(election):
+        if not (one.gone or told.issuperset(one.names)):
+            yield Unused(one.place, (quoted_line([one.words]),), 1)
 
 
 def _singled_out(grid: Grid, people: Sequence[str], told: str) -> Iterator[str]:

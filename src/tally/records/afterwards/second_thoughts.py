@@ -19,6 +19,7 @@ from tally.counting.strangers import in_letters, nobodys, strangers, surnames_al
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, place, warning
+from tally.folder.set_apart import gone_by_the_list
 from tally.names.normalise import name_key
 from tally.records.afterwards.said_when_made import said_when_made
 from tally.records.afterwards.short_columns import asked_as_sheets
@@ -72,6 +73,7 @@ def second_thoughts(
         problems += barred_elsewhere(election, record, (*election.remarks, *problems))
         elected = {name_key(name) for contest in record["contests"] for name in contest["outcome"]["elected"]}
         problems += (*margin_in_doubt(election, asked_about=elected), *held_before(record, election.folder))
+        problems += [*gone_by_the_list(election, problems)]
     if election.previous:
         from tally.records.beside.earlier_ballots import counted_before
         from tally.records.beside.earlier_terms import on_other_terms

@@ -65,3 +65,14 @@ def test_an_election_file_under_another_name_is_named(name: str, tmp_path: Path)
     for words in (("count", "ballots.xlsx"), ("doctor",), ("doctor", "--election", ".")):
         run = tally(*words, cwd=folder)
         assert (run.status, name in run.err) == (1, True)
+
+
+@pytest.mark.parametrize("name", ["election.toml.txt", "election(1).toml"])
+def test_an_election_under_a_name_that_a_program_gave_it_is_one_too(name: str, tmp_path: Path) -> None:
+    first, second = two_elections(tmp_path)
+    (second / "election.toml").rename(second / name)
+    for files in (("again/ballots.xlsx",), ("ballots.xlsx", "again/ballots.xlsx")):
+        run = tally("count", *files, cwd=first)
+        assert (run.status, "T124" in run.err, name in run.err) == (1, True, True), run.err
+    (second / name).write_bytes((first / "election.toml").read_bytes())
+    assert "T124" not in tally("count", "again/ballots.xlsx", cwd=first).err

@@ -4,14 +4,17 @@ from __future__ import annotations
 
 from codecs import BOM_UTF8
 from collections.abc import Iterable, Iterator
+from contextlib import suppress
 from pathlib import Path
 
 from tally.domain.command_line import argument
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error
 from tally.folder.election import FILE
-from tally.settings.toml_file import misnamed
+from tally.settings.toml_file import called_like, misnamed
 from tally.sheets.paths import SheetPath, is_address
+
+_MOST_BYTES = 1 << 20  # of what may be settings
 
 
 def find_election(
@@ -38,6 +41,8 @@ def find_election(
             tried = [here, *([_folder_of(named) / FILE] if named else [])]
             raise Problems([next(filter(None, map(_misnamed, tried)), _missing(tried))])
         return above
+    if named and not here_first and (misnamed_one := _misnamed_beside(named, here)):
+        raise Problems([_two_elections(misnamed_one, here, str(named))])
     if above is None or here_first or above.samefile(here):
         return here
     if _lines(above) != _lines(here):
@@ -48,7 +53,7 @@ def find_election(
 def of_other_elections(election: Path, named: Iterable[str]) -> Iterator[Problem]:
     """Refuse files that lie nearer to a different election than to the one that was found by the first file (T124)."""
     for file in named:
-        if (own := _nearest(file)) and _lines(own) != _lines(election):
+        if (own := _misnamed_beside(file, election) or _nearest(file)) and _lines(own) != _lines(election):
             found = say(
                 "有两个选举：离 {named} 最近的是 {above}，这次计的是 {here}", named=file, above=own, here=election
             )
@@ -56,6 +61,24 @@ def of_other_elections(election: Path, named: Iterable[str]) -> Iterator[Problem
                 "是别的选举的票，不要给出；是这次选举的，写明：--election {folder}", folder=argument(election.parent)
             )
             yield error("T124", file, found, remedy)
+
+
+def _misnamed_beside(named: str | Path, election: Path) -> Path | None:
+    """Return the settings of another election that lie nearest to a file under a name like election.toml.txt."""
+    if isinstance(named, str) and is_address(named):
+        return None
+    for path in _at_and_above(_folder_of(named)):
+        if path.is_file() or election.resolve().is_relative_to(path.parent.resolve()):
+            break
+        with suppress(OSError):
+            if like := [*map(path.with_name, called_like(path, f"{path.stem}.txt"))]:
+                return next((one for one in like if _is_another(one, election)), None)
+    return None
+
+
+def _is_another(path: Path, election: Path) -> bool:
+    small = path.is_file() and path.stat().st_size <= _MOST_BYTES
+    return small and b"contest" in path.read_bytes().replace(b"\0", b"") and _lines(path) != _lines(election)
 
 
 def _lines(path: Path) -> list[bytes]:

@@ -58,19 +58,23 @@ def misnamed(path: Path, *mistaken: str) -> Problem | None:
     Notepad saves plan.toml.txt and hides the ending, messengers send plan(1).toml, a copy is called plan - 副本.toml.
     `mistaken` are names that people give it.
     """
+    if not (like := called_like(path, *mistaken)) or path.exists():
+        return None
+    found = say("没有 {file}，却有 {names}", file=path.name, names=like)
+    return error("T127", str(path), found, say("把它改名为 {file}，不要多出 .txt", file=path.name))
+
+
+def called_like(path: Path, *mistaken: str) -> tuple[str, ...]:
+    """Return the names beside a file that may be meant for it; see `misnamed`."""
     stem, ending = path.stem.casefold(), path.suffix.casefold()
     names = sorted(entry.name for entry in path.parent.iterdir()) if path.parent.is_dir() else []
     plain = {name: unicodedata.normalize("NFKC", name).replace("。", ".").casefold() for name in names}
-    like = tuple(
+    return tuple(
         name
         for name, folded in plain.items()
         if ((folded.startswith(stem) and ending in folded) or folded.startswith(mistaken))
         and not folded.endswith(_KEPT_ASIDE)
     )
-    if not like or path.exists():
-        return None
-    found = say("没有 {file}，却有 {names}", file=path.name, names=like)
-    return error("T127", str(path), found, say("把它改名为 {file}，不要多出 .txt", file=path.name))
 
 
 def _read(path: Path) -> tuple[bytes, dict[str, Any], list[Problem]]:
@@ -170,4 +174,12 @@ def _reading(line: str, meant: str) -> Message:
         return say("这一行有看不见的字符（{signs}）；按 {meant} 读", signs=unseen, meant=meant)
     if not signs.isascii():
         return say("{signs} 不是英文半角符号；按 {meant} 读", signs=signs, meant=meant)
+    if wide := "".join(sign for sign in dict.fromkeys(line) if _is_wide(sign) and sign not in meant):
+        named = tuple(say("全角空格") if sign.isspace() else sign for sign in wide)
+        return say("{line} 里的 {signs} 不是半角的；按 {meant} 读", line=line, signs=named, meant=meant)
     return say("{line} 按 {meant} 读", line=line, meant=meant)
+
+
+def _is_wide(sign: str) -> bool:
+    """Whether a digit, a letter or a space is the full-width one of a Chinese keyboard."""
+    return unicodedata.east_asian_width(sign) == "F"

@@ -153,3 +153,21 @@ def test_a_plain_full_stop_is_not_called_a_chinese_sign(tmp_path: Path) -> None:
     file = a_folder(tmp_path) / "election.toml"
     file.write_text(file.read_text(encoding="utf-8").replace("2026-11-20", "2026.11.20"), encoding="utf-8")
     assert "2026.11.20 按" in tally("verify-margin", cwd=tmp_path).err
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "said"),
+    [
+        ("2026-11-20", "2026年11月20号", "按 date = 2026-11-20 读"),
+        ("2026-11-20", "20261120", "按 2026-11-20 读"),
+        ("seats = 3", "seats = ３", "里的 ３ 不是半角的"),
+        ("seats = 3", "seats\u3000= 3", "全角空格"),
+    ],
+)
+def test_days_as_they_are_said_and_wide_characters(old: str, new: str, said: str, tmp_path: Path) -> None:
+    run = tally("verify-margin", cwd=typed(a_folder(tmp_path), (old, new)))
+    assert (run.status, said in run.err) == (0, True), run.err
+
+
+def test_eight_digits_that_are_no_day(tmp_path: Path) -> None:
+    assert tally("verify-margin", "--json", cwd=typed(a_folder(tmp_path), ("2026-11-20", "20261131"))).codes == {"T105"}

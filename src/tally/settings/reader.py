@@ -8,6 +8,7 @@ import re
 import tomllib
 import unicodedata
 from collections.abc import Callable, Iterable, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import replace
 from difflib import get_close_matches
 from enum import Enum
@@ -216,6 +217,9 @@ class Reader:
         if quoted and (value := _unquoted(written)) != UNREAD and _is_of(key.type, value):
             self.read_as(path, f'"{written}"', _shown(value))
             return value
+        if key.type is datetime.date and (day := _day_in_digits(written)):
+            self.read_as(path, str(written), day.isoformat())
+            return day
         if key.setting.nth and type(written) is int and 0 < written < 100:
             self.read_as(path, str(written), meant := f"第{ordinal(written)}{key.setting.nth}")
             return meant
@@ -345,6 +349,14 @@ def expected(kind: Any) -> Message:
         return LISTS[_plain(get_args(kind)[0])]
     known = choices_of(kind)
     return say("{words} 之一", words=known) if known else TYPES[_plain(kind)][1]
+
+
+def _day_in_digits(written: object) -> datetime.date | None:
+    """Return the day that eight digits stand for: 20261219."""
+    with suppress(ValueError):
+        if type(written) is int and EARLIEST <= written // 10_000 <= LATEST:
+            return datetime.date(written // 10_000, written // 100 % 100, written % 100)
+    return None
 
 
 def _is_enumeration(kind: Any) -> bool:

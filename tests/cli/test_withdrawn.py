@@ -73,3 +73,10 @@ def test_a_further_vote_is_prepared_with_a_word_about_it(tmp_path: Path) -> None
     tally("count", "ballots.xlsx", cwd=folder)
     run = tally("next", "--out", "next", cwd=folder)
     assert (run.status, "甲一已在投票前退出" in run.err) == (0, True)
+
+
+def test_nothing_calls_him_elected_while_that_is_pending(tmp_path: Path) -> None:
+    folder = a_whole_folder(tmp_path, ("○○××",) * 10, seats=2, contest='withdrawn = ["甲一"]')
+    said = tally("count", "ballots.xlsx", cwd=folder).out
+    assert ("甲一待定" in said, "全部当选" in said) == (True, False)
+    assert ["，当选。" in tally("explain", name, cwd=folder).out for name in ("甲一", "乙二")] == [False, True]

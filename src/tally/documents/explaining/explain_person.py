@@ -15,6 +15,7 @@ from tally.domain.kinds import Kind, Stage
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, error
 from tally.domain.recorded import Part
+from tally.domain.reservations import WITHDRAWN, reservations
 from tally.names.normalise import normalise
 from tally.records.vote_chain import preliminary
 from tally.rules.book import RuleBook, Threshold
@@ -151,6 +152,8 @@ def _verdict(record: Part, book: RuleBook, contest: Part, person: Part, rank: in
     passed = need is None or person["approve"] >= need
     if preliminary(record) and person["name"] not in outcome["tied"]:
         return _nominated(record, person, need, rank, places)
+    if person["elected"] and reservations(contest, record["election"]["stage"]).get(person["name"]) == WITHDRAWN:
+        return say("按得票居前{places}名，是否当选待定。", places=places), (tie if need is None else bar,)
     if person["elected"] and need is None:
         return say("得票多，当选。"), (tie,)
     if person["elected"]:

@@ -9,6 +9,7 @@ from tally.documents.words.collection_words import void
 from tally.documents.words.sentences import by_half, figure, in_order
 from tally.domain.message import NOTHING, Message, say
 from tally.domain.recorded import Part
+from tally.domain.reservations import WITHDRAWN, reservations
 from tally.records.vote_chain import preliminary
 
 
@@ -41,6 +42,9 @@ def outcome(contest: Part, record: Part) -> Message:
     if decision and came["passed"] < seats:
         by = say("主席团") if decision["by"] == "presidium" else say("选举人")
         return say("{those}，少于应选{seats}名；经{by}决定，名额减为{to}名。", **figures, by=by, to=decision["to"])
+    reserved = reservations(contest, record["election"]["stage"])
+    if pending := tuple(name for name, reason in reserved.items() if reason == WITHDRAWN):
+        return say("{those}，应选{seats}名；得票多的{seats}名里，{names}待定。", **figures, names=pending)
     if came["passed"] == seats:
         return say("{those}，等于应选{seats}名，全部当选。", **figures)
     return say("{those}，多于应选{seats}名，得票多的{seats}名当选。", **figures)

@@ -17,7 +17,11 @@ from tally.domain.problem import Problem, error
 from tally.domain.regex import regex
 from tally.sheets.grid import Grid
 
-_DATE = regex(r"\d{4}-\d\d-\d\d([ T].*)?|\d\d:\d\d:\d\d")
+_MONTH = "(Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)"
+_DATE = regex(  # as it is stored, and as it is shown, which is what a .csv gets
+    r"\d{4}-\d\d-\d\d([ T].*)?|\d\d:\d\d:\d\d|(\d{4}年)?\d\d?月\d\d?日|\d{4}年\d\d?月"
+    rf"|\d\d?-{_MONTH}(-\d\d)?|{_MONTH}-\d\d|20\d\d/\d\d?/\d\d?|\d\d?/\d\d?/20\d\d"
+)
 _TWO_NUMBERS = regex(r"(?<=\d)\s+(?=\d)(?!\d{3})|(?<=[①-⑳])\s*(?=[①-⑳])")  # 3 5 is not 35; 1 005 is 1005
 _OF_A_RESULT = regex(r"半数|过半|[当落]选|得票|名次|排名|[第前后]\d+[名位]|[≥＞>]\s*\d+票|\d票以上")
 _NUMBERING = regex(r"[\dA-Za-z]")

@@ -24,7 +24,7 @@ from tally.domain.regex import regex
 from tally.domain.text_width import quoted
 from tally.names.normalise import normalise
 from tally.names.titles import is_likely_name
-from tally.sheets.annotations import NO_MORE, is_day, is_remark, is_result, is_total
+from tally.sheets.annotations import NO_MORE, is_day, is_remark, is_result, is_total, signs_off
 from tally.sheets.grid import Grid
 
 Rows = npt.NDArray[np.int64]
@@ -272,6 +272,8 @@ def _is_remark(grid: Grid, row: int, marks: Collection[int]) -> bool:
     texts = [text for text in grid.row_texts(row) if text.strip()]
     if ("月" in texts and is_day("".join(texts))) or (len(texts) > 2 and NO_MORE.fullmatch("".join(texts))):
         return True  # written across the cells
+    if len(texts) == 1 and signs_off(texts[0]):
+        return True
     texts = [text for text in texts if text.strip() != "张"] if texts[2:3] == ["张"] else texts
     if texts and not len(texts) % 2 and all(map(is_labelled, texts[::2], texts[1::2])):
         return True

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterable, Sequence
 
 import numpy as np
@@ -23,13 +24,24 @@ def unprovided(
 ) -> list[Problem]:
     """Refuse to guess what names without a sign count as (T112), where the election file has no `writein_unmarked`.
 
-    Nothing depends on it on a ballot that is void anyway, nor for a printed candidate, whose name is dropped (w6).
+    Nothing depends on it on a ballot that is void anyway, nor for a printed candidate, whose name is dropped (w6),
+    nor where no name counts for want of a × (w2) and all of them together are no choice too many.
     """
     if method.writein_unmarked is not None:
         return []
+    names = [*names]
+    written = Counter(one.ballot for one in names)
     printed = {who.key for who in contest.candidates}
     bare = (one for one in names if one.choice is Choice.UNMARKED and one.key not in printed and not void[one.ballot])
-    cells = (one.place for one in bare if np.count_nonzero(marks[:, one.ballot] == Mark.APPROVE) <= contest.seats)
+    ruled = {one.ballot for one in names if one.ruled or not one.key or one.choice is Choice.DOUBTFUL}
+
+    def matters(ballot: int) -> bool:
+        own = marks[:, ballot].tolist()
+        plain = method.writein_needs_oppose and ballot not in ruled and {*own} <= {Mark.APPROVE, Mark.ABSTAIN}
+        approved = own.count(Mark.APPROVE)
+        return approved <= contest.seats and not (plain and approved + written[ballot] <= contest.seats)
+
+    cells = (one.place for one in bare if matters(one.ballot))
     found = say("没有写明“另选他人只写姓名、没有画符号”算什么，这张票上有")
     return each([*dict.fromkeys(cells)], lambda cell: error("T112", cell, found, HOW_UNMARKED, "w4"))
 

@@ -13,7 +13,7 @@ from tally.domain.regex import regex
 from tally.sheets.set_phrases import counts_people, signs_or_closes
 
 _NUMBER = r"[\d〇零一二两三四五六七八九十百千壹贰叁肆伍陆柒捌玖拾]+"
-_SUM = r"(合计|小计|总计|共计|累计|总数|总和|汇总|总共|一共|求和|计数)"
+_SUM = r"(合计|小计|总计|共计|累计|总数|总和|汇总|总共|一共|合共|求和|计数)"
 _OF = r"(本页|本表|本组|本团|以上|全部|全体|全场|各组|各团|第.{1,3}[页组团]|.{1,8}(组|团|支部))"
 NO_MORE = regex(r"[^\w○×√]*(以下|下面)均?为?(空白|无内容|无正文)[^\w○×√]*")
 _TOTAL = regex(
@@ -46,7 +46,7 @@ _REMARK = regex(
     rf"|(当选|缺额|差额|应选|[应实]到)(人数)?(:?{_NUMBER}[人名]|:\d)"
     r"|\W*(以[上下]|其余|候选人|名单|均)*([按以依]照?(姓[氏名]|得票)|排名不分先后)"
     r"|\w{2,24}\((盖章|公章|签章|章)\)$|(打印|导出|生成)(时间|日期):|(全部)?选票均?已(当场)?封存\W?$"
-    r"|(单位|党委|支部|组织)?(盖章|公章|签章)处?$|\W*(以上|(全文)?完|结束|小结)\W*$"
+    r"|(单位|党委|支部|组织)?(盖章|公章|签章)处?$|\W*(以上|(全文|[本此][页表])?(完毕?|结束)|小结|(the)?end)\W*$"
     rf"|({WORK})(单位|时间|日期|说明)$|(书记|领导|党委)(签[字名]|意见)$|(分管|主要)领导$|注意事项$|\(?(附件|续表|[接续]上[页表]|[转接]下页)\d?\)?$|\(续\)$"
 )
 _RESULT = regex(
@@ -65,14 +65,16 @@ _TITLE = regex(
 )
 _SIGNED_OFF = regex(  # 落款: who has made a list, and in which month
     rf"((.{{0,24}}(代表大会|党代会)|大会|([乡镇]|街道|[县区市]委)?(党委|换届|选举|工作)*)"
-    "(主席团|秘书处|办公室|筹备组|领导小组|组织[部办科组]|党[政建]办|换届办|委员会)(制|印|印制|编)?)?"
+    "(主席团|秘书处|办公室|筹备组|领导小组|组织[部办科组]|党[政建]办|换届办|委员会)(制|印|印制|编)?"
+    r"|(中共|中国共产党)?\w{1,12}([乡镇]|街道)(党工?委|委员会))?"
     rf"({_NUMBER}年{_NUMBER}月({_NUMBER}日)?)?"
 )
 _MADE_BY = regex(  # only the space, or the length, tells it from a name
     rf"\S{{2,12}}\s+(制|制表|填表|录入|整理|记录|核对|复核|审核)|({WORK}|整理|记录)\s+\S{{2,12}}|\S{{2,4}}\s*代[填录签]"
 )
 _AT_THE_FOOT = regex(
-    r"\W*(平均[值数分]?|均值|最[大小]值|[本此][页表](完毕?|结束)|得票数?|票数|[应实]到(人数|代表)?|全([镇乡场]|街道))\W*"
+    r"\W*(平均[值数分]?|均值|最[大小]值|得票数?|票数|[应实]到(人数|代表)?|全([镇乡场]|街道)"
+    rf"|[后另]附|(上接|下转|下接)(第{_NUMBER}页)?|(未完\W?)?待续|详?见(附[表件页]|背面|[上下][页表]))\W*"
 )
 # Of totals and signatures only. A note (註、說明) stays refused: nothing would understand what it says.
 _SIMPLIFIED = str.maketrans(
@@ -155,16 +157,24 @@ def annotates(text: str) -> bool:
     >>> annotates("柳青青 制"), annotates("王 小 制")
     (True, False)
     """
-    signed = 2 < len(text.strip()) <= LONGEST and _SIGNED_OFF.fullmatch(_plain(text)) is not None
     return (
         says_how_many(text)
         or is_remark(text)
         or is_title(text)
         or is_day(text)
-        or signed
+        or signs_off(text)
         or bool(len(text) <= LONGEST and _AT_THE_FOOT.fullmatch(_plain(text)))
-        or bool(_MADE_BY.fullmatch(text.strip()))
     )
+
+
+def signs_off(text: str) -> bool:
+    """Whether a text says who has made a table, or in which month (落款).
+
+    >>> [signs_off(text) for text in ("大会秘书处", "中共柳溪镇委员会", "制表 柳青青", "纪委委员", "柳青青")]
+    [True, True, True, False, False]
+    """
+    short = 2 < len(text.strip()) <= LONGEST
+    return short and bool(_SIGNED_OFF.fullmatch(_plain(text)) or _MADE_BY.fullmatch(text.strip()))
 
 
 def is_day(text: str) -> bool:

@@ -1,0 +1,51 @@
+"""What is asked of a sheet is asked once, with its cause, and not at all where nothing depends on the answer."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from pathlib import Path
+
+import pytest
+
+from building import NAMES, TEN, a_folder, a_whole_folder, a_workbook, ballot_rows, edit_settings
+from cli.test_sorted_in_the_middle import a_box, counted
+from running import tally
+
+
+@pytest.mark.parametrize("shown", ["1月6日", "6-Jan", "Jan-45", "2026/1/6", "1/6/2026"])
+def test_a_range_that_became_a_day_in_a_csv(shown: str, tmp_path: Path) -> None:
+    lines = [("票号", *NAMES), (shown, *"○○○×"), *((str(at), *"○○×○") for at in range(7, 11))]
+    (a_folder(tmp_path) / "党委委员.csv").write_text("\n".join(map(",".join, lines)), encoding="utf-8")
+    run = tally("count", "党委委员.csv", cwd=tmp_path)
+    assert (run.status, "A2" in run.err, "“张数”" in run.err) == (1, True, True)
+
+
+def test_rows_that_nobody_typed_were_not_dragged(tmp_path: Path) -> None:
+    box = a_box(0, 60)
+    said = counted(tmp_path / "untyped", [*box[:20], *["_" * 9] * 20, *box[40:]]).err
+    assert ("T684" in said, "T883" in said) == (True, False)
+    said = counted(tmp_path / "both", ["_" * 9, *box[1:20], *["×○○○○○×○○"] * 20, *box[40:]]).err
+    assert ("T684" in said, "T883" in said) == (True, True)
+
+
+@pytest.mark.parametrize(("marks", "asked"), [("○○__", False), ("○○×_", True), ("○○○_", True), ("○?__", True)])
+def test_a_name_without_a_sign_on_which_nothing_depends(marks: str, asked: bool, tmp_path: Path) -> None:
+    ballots: list[Sequence[str]] = [*TEN[:9], (*marks, "钱夏至")]
+    edit_settings(a_whole_folder(tmp_path, ballots), ('writein_unmarked = "abstain"', ""))
+    run = tally("count", "ballots.xlsx", cwd=tmp_path)
+    assert (run.status == 1, "T112" in run.err) == (asked, asked)
+    assert asked or tally("verify", cwd=tmp_path).status == 0
+
+
+@pytest.mark.parametrize("line", ["本页完", "大会秘书处", "中共样板镇委员会", "镇组织办 2026年12月", "制表 柳青青"])
+def test_a_signing_off_is_nobody_and_no_ballot(line: str, tmp_path: Path) -> None:
+    a_workbook(a_folder(tmp_path) / "candidates.xlsx", {"党委委员": [("姓名",), *zip(NAMES), (line,)]})
+    a_workbook(tmp_path / "ballots.xlsx", {"党委委员": [*ballot_rows(TEN), (line,)]})
+    [contest] = tally("count", "ballots.xlsx", "--json", cwd=tmp_path).json["contests"]
+    assert (len(contest["candidates"]), contest["ballots"]["valid"]) == (4, 10)
+
+
+@pytest.mark.parametrize("line", ["后附", "下转第2页", "未完待续", "详见附表", "合共", "END"])
+def test_a_word_that_leads_on_proves_no_margin(line: str, tmp_path: Path) -> None:
+    a_workbook(a_folder(tmp_path) / "candidates.xlsx", {"党委委员": [("姓名",), *zip(NAMES[:3]), (line,)]})
+    assert tally("verify-margin", "--json", cwd=tmp_path).json[0]["candidates"] == 3

@@ -49,3 +49,25 @@ def test_a_signing_off_is_nobody_and_no_ballot(line: str, tmp_path: Path) -> Non
 def test_a_word_that_leads_on_proves_no_margin(line: str, tmp_path: Path) -> None:
     a_workbook(a_folder(tmp_path) / "candidates.xlsx", {"党委委员": [("姓名",), *zip(NAMES[:3]), (line,)]})
     assert tally("verify-margin", "--json", cwd=tmp_path).json[0]["candidates"] == 3
+
+
+def test_a_number_with_a_word_is_no_signing_off(tmp_path: Path) -> None:
+    a_workbook(a_folder(tmp_path) / "ballots.xlsx", {"党委委员": [*ballot_rows(TEN), ("11 复核",)]})
+    assert tally("count", "ballots.xlsx", cwd=tmp_path).status == 1
+
+
+@pytest.mark.parametrize("short", ["阿依古丽", "买买提"])
+def test_a_long_name_and_its_everyday_form(short: str, tmp_path: Path) -> None:
+    a_whole_folder(tmp_path, [*TEN[:7], *((*"○○××", name, "○") for name in (short, *["阿依古丽·买买提"] * 2))])
+    assert tally("count", "ballots.xlsx", cwd=tmp_path).err.count("T269") == 1
+
+
+@pytest.mark.parametrize("twice", [False, True])
+def test_senders_are_known_by_their_names_under_any_heading(twice: bool, tmp_path: Path) -> None:
+    people = [surname + given for surname in "赵钱孙李" for given in ("建国", "秀英", "志强", "桂兰")]
+    people[5] = people[5 - twice]
+    rows = [(at, f"2026/11/20 10:{at:02}:07", who, "┋".join(NAMES[at % 2 :][:3])) for at, who in enumerate(people, 1)]
+    head = ("序号", "提交答卷时间", "您是", "请选择您赞成的党委委员候选人")
+    a_workbook(a_folder(tmp_path, present=16) / "ballots.xlsx", {"Sheet1": [head, *rows]})
+    said = tally("count", "ballots.xlsx", cwd=tmp_path).err
+    assert ("T886" in said, people[4] in said) == (twice, False)

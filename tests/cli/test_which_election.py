@@ -74,5 +74,8 @@ def test_an_election_under_a_name_that_a_program_gave_it_is_one_too(name: str, t
     for files in (("again/ballots.xlsx",), ("ballots.xlsx", "again/ballots.xlsx")):
         run = tally("count", *files, cwd=first)
         assert (run.status, "T124" in run.err, name in run.err) == (1, True, True), run.err
-    (second / name).write_bytes((first / "election.toml").read_bytes())
-    assert "T124" not in tally("count", "again/ballots.xlsx", cwd=first).err
+    assert tally("count", "again/ballots.xlsx", "--election", f"again/{name}", cwd=first).status == 0
+    same = (first / "election.toml").read_text(encoding="utf-8")
+    for text in (f"{same}# 备份", "[[contest]] 每种选票一段"):
+        (second / name).write_text(text, encoding="gb18030")
+        assert "T124" not in tally("count", "again/ballots.xlsx", cwd=first).err

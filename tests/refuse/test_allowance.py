@@ -27,3 +27,10 @@ def test_long_texts_count_together(sheets: int, said: bool, tmp_path: Path) -> N
     prose = {f"附{at}": [(f"{row}{'一' * 30_000}",) for row in range(4)] for at in range(sheets)}
     a_workbook(a_whole_folder(tmp_path) / "ballots.xlsx", {"党委委员": ballot_rows(TEN), **prose})
     assert ("T310" in tally("count", "ballots.xlsx", "--json", cwd=tmp_path).codes) == said
+
+
+def test_a_million_empty_rows_weigh_however_narrow_they_are() -> None:
+    allowance = Allowance("candidates.xlsx", 0)
+    allowance.take_area("一", 1_000_000, 1, 2)
+    with pytest.raises(Problems):
+        allowance.take_area("二", 1_000_000, 1, 2)

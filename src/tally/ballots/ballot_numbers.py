@@ -17,10 +17,10 @@ from tally.domain.problem import Problem, error
 from tally.domain.regex import regex
 from tally.sheets.grid import Grid
 
-_MONTH = "(Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)"
+_MONTH, _NTH = "(Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)", r"([012]?\d|3[01])"
 _DATE = regex(  # as it is stored, and as it is shown, which is what a .csv gets
     r"\d{4}-\d\d-\d\d([ T].*)?|\d\d:\d\d:\d\d|(\d{4}年)?\d\d?月\d\d?日|\d{4}年\d\d?月"
-    rf"|\d\d?-{_MONTH}(-\d\d)?|{_MONTH}-\d\d|20\d\d/\d\d?/\d\d?|\d\d?/\d\d?/20\d\d"
+    rf"|{_NTH}-{_MONTH}(-\d\d)?|{_MONTH}-\d\d|20\d\d/(0?\d|1[012])/{_NTH}|{_NTH}/{_NTH}/20\d\d"
 )
 _TWO_NUMBERS = regex(r"(?<=\d)\s+(?=\d)(?!\d{3})|(?<=[①-⑳])\s*(?=[①-⑳])")  # 3 5 is not 35; 1 005 is 1005
 _OF_A_RESULT = regex(r"半数|过半|[当落]选|得票|名次|排名|[第前后]\d+[名位]|[≥＞>]\s*\d+票|\d票以上")

@@ -11,7 +11,7 @@ from tally.domain.command_line import argument
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error
 from tally.folder.election import FILE
-from tally.settings.toml_file import called_like, misnamed
+from tally.settings.toml_file import called_like, misnamed, read_toml
 from tally.sheets.paths import SheetPath, is_address
 
 _MOST_BYTES = 1 << 20  # of what may be settings
@@ -77,8 +77,12 @@ def _misnamed_beside(named: str | Path, election: Path) -> Path | None:
 
 
 def _is_another(path: Path, election: Path) -> bool:
-    small = path.is_file() and path.stat().st_size <= _MOST_BYTES
-    return small and b"contest" in path.read_bytes().replace(b"\0", b"") and _lines(path) != _lines(election)
+    """Whether a file holds settings, and other ones: a note on them, a comment or an encoding makes no election."""
+    with suppress(Problems):
+        if path.is_file() and path.stat().st_size <= _MOST_BYTES:
+            tables = read_toml(path)[1]
+            return "contest" in tables and "title" in tables and tables != read_toml(election)[1]
+    return False
 
 
 def _lines(path: Path) -> list[bytes]:
@@ -93,9 +97,8 @@ def _misnamed(path: Path) -> Problem | None:
 def _two_elections(above: Path, here: Path, named: str) -> Problem:
     files = {"named": named, "above": above, "here": here.absolute()}
     found = say("有两个选举：离 {named} 最近的是 {above}，当前目录里的是 {here}", **files)
-    return error(
-        "T124", named, found, say("写明是哪一个：--election {above}，或 --election .", above=argument(above.parent))
-    )
+    there = above.parent if above.name == FILE else above
+    return error("T124", named, found, say("写明是哪一个：--election {above}，或 --election .", above=argument(there)))
 
 
 def _folder_of(named: str | Path) -> Path:

@@ -5,38 +5,48 @@ They are found by where they stand, since no list of words for leaving ends. The
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 
 from tally.domain.election import Election
 from tally.domain.frozen import frozen
 from tally.domain.message import say
-from tally.domain.problem import Problem, Problems, Severity, warning
+from tally.domain.problem import Problem, Problems, Severity, place, warning
 from tally.domain.regex import regex
-from tally.domain.text_width import quoted
-from tally.folder.candidate_notes import denies, puts_in_doubt
+from tally.folder.candidate_notes import puts_in_doubt
 from tally.names.normalise import name_key
 from tally.sheets.table import Table
 from tally.sheets.workbook import open_workbook
 
-_SHEETS, _ROWS, _COLUMNS, _NAME = 12, 300, 64, 20  # looked at; characters
+_SHEETS, _ROWS, _COLUMNS = 12, 300, 64  # looked at
+_SMALL = 1 << 18  # bytes of a workbook in which every sheet is read
 _FEW = 2  # people
-_NO = regex(r"(?i)[否无不×✕✗☐□x0n]?|[-—－/／]+|没有|不是|no|false")
-_YES = regex(r"(?i)[是有已√✓✔☑■●○*★▲1y]|yes|true")
-_A_DAY = regex(r"[\d年月日./-]{4,11}")
-_OF_A_LIFE = regex("[上历往]一?届|曾|原单位|出生|入党|参加工作")
+_NO = regex(r"(?i)[否无不×✕✗☐□x0n]?|[-—－/／]+|没有|不是|正常|no|false")
+_YES = regex(r"(?i)[是有已1y]|yes|true|\W\ufe0f?")
+_A_DAY = regex(r"20\d\d[\d年月日./-]{2,7}|\d\d?月\d\d?日")
+# Of the candidacy alone: what is said of health or discipline must not reach the hall's screen with a name.
+_LEAVES = regex(
+    "不再?(参选|参加选举|予?提名|作为?候选|列[为入])|退出(?!现役)|[退弃]选|放弃|撤回|剔除|删除|取消.{0,6}资格|辞去候选"
+)
+_MAY_LEAVE = regex("淘汰|落选|被差|差额?[掉下]|调[离出]")  # or did so years ago
+_OF_A_LIFE = regex("[上历往]一?届|曾|原单位|原岗")
+_OF_THOSE_WHO_STAND = regex(  # sheets
+    r"(?i)书记|主席|[镇乡]长|领导|班子|简[历介]|新[进提]|[留现连]任|裁定|[监计]票|少数民族|女|委员$|^(sheet|工作表)"
+)
 
 _Cells = Mapping[str, tuple[int, int]]  # where each person's name stands
 
 
 @frozen
 class Apart:
-    """Some people, and the `words` that head their column or sheet at `place`."""
+    """Some people under the heading, or on the sheet, at `place`. Where they are `gone`, `words` are those that say so,
+    and else all that it is called."""
 
     place: str
     words: str
     names: tuple[str, ...]
-    gone: bool  # whether the words are known to say that they do not stand
+    gone: bool
 
 
 def set_apart(election: Election) -> Iterator[Apart]:
@@ -47,9 +57,7 @@ def set_apart(election: Election) -> Iterator[Apart]:
         cells = _names(table, set().union(*lists))
         whole = [people for people in lists if people and people <= cells.keys()]
         found = [one for people in whole for one in _in_columns(table, {key: cells[key] for key in sorted(people)})]
-        for one in found if whole else _on_a_sheet(table, cells):
-            if puts_in_doubt(one.words) and not _OF_A_LIFE.search(one.words) and not out.issuperset(one.names):
-                yield one
+        yield from (one for one in (found if whole else _on_a_sheet(table, cells)) if not out.issuperset(one.names))
 
 
 def gone_by_the_list(election: Election, said: Sequence[Problem] = ()) -> Iterator[Problem]:
@@ -57,7 +65,7 @@ def gone_by_the_list(election: Election, said: Sequence[Problem] = ()) -> Iterat
     told = " ".join(str(one.found) for one in (*election.remarks, *said) if _is_of_people(one))
     for one in set_apart(election):
         if one.gone and (names := tuple(name for name in one.names if name not in told)):
-            found = say("“{words}”下面有{names}，名单上仍算候选人", words=quoted(one.words), names=names)
+            found = say("这里写着“{words}”，下面有{names}；名单上仍算候选人", words=one.words, names=names)
             yield warning("T885", one.place, found, say("退出的，写 withdrawn，再核对差额；没有退出的，不用改"))
 
 
@@ -66,42 +74,57 @@ def _is_of_people(problem: Problem) -> bool:
 
 
 def _sheets(election: Election) -> Iterator[Table]:
+    """Yield the sheets that people see; of a large workbook those that are called after an office, or for leaving."""
+    offices = {contest.office for contest in election.contests}
     for name in dict.fromkeys(file.path for file in election.inputs if file.role == "candidates"):
-        with suppress(Problems):  # a list in a text
-            book = open_workbook(election.folder / name, name)
-            yield from map(book.table, book.sheet_names[:_SHEETS])
+        with suppress(Problems, OSError):  # a list in a text
+            book, small = open_workbook(election.folder / name, name), (election.folder / name).stat().st_size <= _SMALL
+            sheets = (one for one in book.sheet_names[:_SHEETS] if small or one in offices or _leaving(one))
+            yield from (table for table in map(book.table, sheets) if table.visible)
 
 
 def _names(table: Table, people: set[str]) -> _Cells:
-    """Return the first cell that holds each of some people."""
+    """Return the first cell that names each of some people, alone or among others."""
+    named = re.compile(rf"(?<!\w)({'|'.join(map(re.escape, sorted(people)))})(?:同志)?(?!\w)")
     found: dict[str, tuple[int, int]] = {}
-    for row, texts in enumerate(table.rows[:_ROWS]):
-        for column, text in enumerate(texts[:_COLUMNS]):
-            if 0 < len(text) <= _NAME and (key := name_key(text)) in people:
-                found.setdefault(key, (row, column))
+    for row, texts in enumerate(table.rows[:_ROWS] if people else ()):
+        line = "".join("|".join(texts[:_COLUMNS]).split())
+        for one in named.finditer(line):
+            found.setdefault(one[1], (row, line.count("|", 0, one.start())))
     return found
 
 
+def _leaving(text: str) -> str:
+    """Return the words of a heading or a title that say that those below it stand no longer.
+
+    >>> [*map(_leaving, ("是否撤回", "上届委员不再提名", "调离时间", "上届是否落选", "不同意票", "处分撤销时间"))]
+    ['撤回', '不再提名', '调离', '', '', '']
+    """
+    said = _LEAVES.search(text) or (None if _OF_A_LIFE.search(text) else _MAY_LEAVE.search(text))
+    return said[0] if said else ""
+
+
 def _in_columns(table: Table, cells: _Cells) -> Iterator[Apart]:
-    """Yield the few who have a tick or a day where all others have a no or nothing, or the other way round."""
+    """Yield the few who have a tick where all others have a no or nothing, or the other way round."""
     top, few = min(row for row, _ in cells.values()), min(_FEW, len(cells) // 3)
-    for column, heading in enumerate(table.rows[top - 1][:_COLUMNS] if top else ()):
+    head = next((row for row in reversed(range(top)) if any(table.rows[row])), None)
+    for column, heading in enumerate(table.rows[head][:_COLUMNS]) if head is not None else ():
         texts = {name: table.text(row, column).strip() for name, (row, _) in cells.items()}
         without = tuple(name for name, text in texts.items() if _NO.fullmatch(text))
-        ticked = tuple(name for name, text in texts.items() if _YES.fullmatch(text) or _A_DAY.fullmatch(text))
-        if len(without) + len(ticked) < len(texts):
-            continue
-        if 0 < len(ticked) <= few:
-            yield Apart(table.place(cells[ticked[0]][0], column), heading.strip(), ticked, denies(heading))
-        elif 0 < len(without) <= few and all(_YES.fullmatch(texts[name]) for name in ticked):
-            yield Apart(table.place(cells[without[0]][0], column), heading.strip(), without, gone=False)
+        filled = {name: text for name, text in texts.items() if name not in without}
+        where = table.place(head or 0, column)
+        if words := _leaving(heading):
+            ticked = tuple(name for name, text in filled.items() if _YES.fullmatch(text) or _A_DAY.fullmatch(text))
+            yield from [Apart(where, words, ticked, gone=True)] if 0 < len(ticked) <= len(without) else ()
+        elif all(map(_YES.fullmatch, filled.values())) and 0 < len(odd := min((*filled,), without, key=len)) <= few:
+            describes = _OF_A_LIFE.search(heading) or not puts_in_doubt(heading.strip())
+            yield from () if describes else [Apart(where, heading.strip(), odd, gone=False)]
 
 
 def _on_a_sheet(table: Table, cells: _Cells) -> Iterator[Apart]:
-    """Yield the few candidates of a sheet that has no more of them, with its title where that tells more than its
-    name."""
+    """Yield the few candidates of a sheet that has no more of them."""
     if 0 < len(cells) <= 2 * _FEW:
-        top = min(cells.values())
-        titles = ("".join(texts) for texts in table.rows[: top[0]] if sum(map(bool, texts)) == 1)
-        words = next((text for text in (table.sheet, *titles) if denies(text)), table.sheet)
-        yield Apart(table.place(*top), words, tuple(cells), denies(words))
+        titles = ("".join(texts) for texts in table.rows[: min(cells.values())[0]] if sum(map(bool, texts)) == 1)
+        words = next(filter(None, map(_leaving, (table.sheet, *titles))), "")
+        if words or not _OF_THOSE_WHO_STAND.search(table.sheet):
+            yield Apart(place(table.file, table.sheet), words or table.sheet, tuple(cells), gone=bool(words))

@@ -30,6 +30,7 @@ def nearest(written: str, known: Iterable[str], table: StrokeTable) -> tuple[Nea
     """Return the known names nearest to a written one, the nearest first; the same name is not near but found.
 
     Of three characters one may differ, of more a third, of two none; of those that sound or look the same any number.
+    A part of a long name is near the whole.
 
     >>> near = nearest("王小名", ["王小明", "李大国", "王晓明"], StrokeTable.load())
     >>> [(known.name, str(known.reason)) for known in near]
@@ -63,6 +64,8 @@ def _weight(key: str, other: str, table: StrokeTable) -> int | None:
     if _simplified(key) == _simplified(other):
         return 0
     distance = _distance(key, other)
+    if len(key) != len(other) and _is_short_for(*sorted((key, other), key=len)):
+        return 2 * distance
     differing = _differing(key, other)
     unexcused = (pair for pair in differing if not (same_sound(*pair) or look_alike(*pair, table)))
     spare = len(differing) - distance  # so many may be unexcused; most names are told apart by their first character
@@ -70,6 +73,20 @@ def _weight(key: str, other: str, table: StrokeTable) -> int | None:
         return 2 * distance - 1
     longest = max(len(key), len(other))
     return 2 * distance if longest > 2 and distance <= max(1, longest // 3) else None
+
+
+def _is_short_for(short: str, whole: str) -> bool:
+    """Whether a name is one end of a longer one, or sounds like it but for a last character that is said twice.
+
+    >>> [_is_short_for(*pair) for pair in (("阿依古丽", "阿依古丽·买买提"), ("小满", "欧阳小满"), ("刘洋", "刘阳阳"))]
+    [True, True, True]
+    >>> _is_short_for("刘洋", "刘阳光"), _is_short_for("Ann", "Ann Lee")
+    (False, False)
+    """
+    if len(short) < 2 or short.isascii():
+        return False
+    doubled = whole[len(short) - 1 :] == 2 * whole[-1]
+    return short in (whole[: len(short)], whole[-len(short) :]) or (doubled and all(map(same_sound, short, whole)))
 
 
 def _distance(key: str, other: str) -> int:

@@ -72,6 +72,7 @@ _SIGNED_OFF = regex(  # 落款: who has made a list, and in which month
 _MADE_BY = regex(  # only the space, or the length, tells it from a name
     rf"\S{{2,12}}\s+(制|制表|填表|录入|整理|记录|核对|复核|审核)|({WORK}|整理|记录)\s+\S{{2,12}}|\S{{2,4}}\s*代[填录签]"
 )
+_MAKER = regex(r"[^\W\d]{2,4}\s+(制|制表|填表)|(制表|填表)\s+[^\W\d]{2,4}")  # 61 复核 may be a ballot
 _AT_THE_FOOT = regex(
     r"\W*(平均[值数分]?|均值|最[大小]值|得票数?|票数|[应实]到(人数|代表)?|全([镇乡场]|街道)"
     rf"|[后另]附|(上接|下转|下接)(第{_NUMBER}页)?|(未完\W?)?待续|详?见(附[表件页]|背面|[上下][页表]))\W*"
@@ -163,6 +164,7 @@ def annotates(text: str) -> bool:
         or is_title(text)
         or is_day(text)
         or signs_off(text)
+        or bool(_MADE_BY.fullmatch(text.strip()))
         or bool(len(text) <= LONGEST and _AT_THE_FOOT.fullmatch(_plain(text)))
     )
 
@@ -170,11 +172,11 @@ def annotates(text: str) -> bool:
 def signs_off(text: str) -> bool:
     """Whether a text says who has made a table, or in which month (落款).
 
-    >>> [signs_off(text) for text in ("大会秘书处", "中共柳溪镇委员会", "制表 柳青青", "纪委委员", "柳青青")]
+    >>> [signs_off(text) for text in ("大会秘书处", "中共柳溪镇委员会", "制表 柳青青", "纪委委员", "61 复核")]
     [True, True, True, False, False]
     """
     short = 2 < len(text.strip()) <= LONGEST
-    return short and bool(_SIGNED_OFF.fullmatch(_plain(text)) or _MADE_BY.fullmatch(text.strip()))
+    return short and bool(_SIGNED_OFF.fullmatch(_plain(text)) or _MAKER.fullmatch(text.strip()))
 
 
 def is_day(text: str) -> bool:

@@ -13,6 +13,7 @@ MOST_HOLLOW = 5_000_000  # cells of the nearly empty sheets of one workbook
 _SPARSE, _SPARSE_FROM = 100, 200_000  # cells for each value, in a sheet of so many
 _WIDE = 1_000  # columns: each is looked at by itself
 WIDEST = 4_096  # filled columns; packed, they take no room, and not even ballots side by side fill as many
+_A_ROW = 4  # cells that cost as much as a row by itself
 _A_PAGE = 5_000  # cells; a cover with a few words on it has fewer
 _PROSE, MOST_PROSE = 1_000, 300_000  # characters of a text that is no remark any more, and of all such in a workbook
 
@@ -27,7 +28,7 @@ class Allowance:
 
     def take_area(self, sheet: str, rows: int, columns: int, values: int) -> None:
         """Raise `Problems` (T310) for a nearly empty sheet that is one too many."""
-        cells = rows * columns
+        cells = rows * max(columns, _A_ROW)
         if cells > max(_A_PAGE, _SPARSE * values) and _so_far(self._hollow, sheet, cells) > MOST_HOLLOW:
             raise too_far(self._shown, sheet, rows, columns)
 

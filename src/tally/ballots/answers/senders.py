@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Container, Iterable, Iterator, Mapping, Sequence
 from dataclasses import field
 from string import digits
 
@@ -39,6 +39,7 @@ _A_CODE = regex(r"(?a)(?=.*\d)(?!\d{1,4}[-/.]\d+\b)[\w@.+=-]{4,64}")  # no day, 
 _FREE = regex("来源详情|自定义|附加参数")  # headings: the link that was sent to somebody may fill these
 _NO_CODES = regex("委|选|赞成|同意|反对|弃权|年|月|日|时|time|分|ip|[编序]号|渠道")  # headings
 _MANY, _AGAIN = 10, 3  # answers; how often one person may have sent them
+_A_NAME = 4  # characters; a list of those who were ticked has more
 _TO_THE_SECOND, _IN_A_ROW = r"\d:\d\d:(?!00)\d\d", 3
 
 
@@ -74,7 +75,7 @@ def accounts(grid: Grid) -> Iterator[tuple[int, dict[int, str]]]:
 
 
 def own_codes(grid: Grid) -> Iterator[tuple[int, dict[int, str]]]:
-    """Yield like `accounts` the other columns of an export in which nearly every answer has a code of its own.
+    """Yield like `accounts` the other columns of an export in which nearly every answer has its own code or name.
 
     No list of headings ends. Another export may give out the same codes, so these tell of one sheet only.
     """
@@ -84,9 +85,13 @@ def own_codes(grid: Grid) -> Iterator[tuple[int, dict[int, str]]]:
             continue
         who = _senders(grid, column)
         times = Counter(who.values())
-        coded = _FREE.search(heading) or all(map(_A_CODE.fullmatch, times))
+        coded = _FREE.search(heading) or all(map(_A_CODE.fullmatch, times)) or _are_names(times)
         if coded and 4 * len(times) > 3 * len(who):  # what many have is the form's word for nobody
             yield column, {row: text for row, text in who.items() if times[text] <= _AGAIN}
+
+
+def _are_names(texts: Collection[str]) -> bool:
+    return 4 * sum(len(text) <= _A_NAME and is_like_a_name(text) for text in texts) > 3 * len(texts)
 
 
 def _senders(grid: Grid, column: int) -> dict[int, str]:

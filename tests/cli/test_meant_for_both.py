@@ -53,3 +53,10 @@ def test_a_sum_beside_one_team(called: str, code: list[str], tmp_path: Path) -> 
     sheets = {team: sheet(20, 19, 17, 14, 10), called: sheet(40, 37, 35, 30, 18)}
     a_workbook(a_folder(tmp_path, present=60) / "ballots.xlsx", sheets)
     assert [one for one in codes(tally("count", "ballots.xlsx", cwd=tmp_path)) if one != "T378"] == code
+
+
+@pytest.mark.parametrize("note", ["", "（党委）"])
+def test_the_only_column_of_void_ballots_between_both_committees(note: str, tmp_path: Path) -> None:
+    rows = [[*row, "破损" * (row[0] == 3), *marks] for row, marks in zip(COMMITTEE[1:], VARIED, strict=False)]
+    said = both(tmp_path, Sheet1=[["票号", *NAMES, f"整票无效{note}", *OTHERS], *rows]).err
+    assert ("已写入" in said, "只算在了党委委员的选票上" in said) == (True, not note)

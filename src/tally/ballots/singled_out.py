@@ -113,7 +113,7 @@ def columns_put_out(grid: Grid, headings: Headings, rows: npt.NDArray[np.int64],
     if all(is_out(column, rows[grid.codes[column, rows] != 0].tolist()) for column in people):
         marked = []  # the whole pile, which says nothing of anybody
         dresses = (grid.colours.get((row, column), UNDRESSED) for row in rows[:1].tolist() for column in people)
-        if all(is_put_out((fill, None)) for fill, _ in dresses):
+        if all(is_put_out((fill, None)) or is_red((None, ink)) for fill, ink in dresses):
             found = say("这一摞的票都涂成了红色或灰色，颜色没有读入")
             yield warning("T882", grid.place(), found, _IF_MEANT)
     few = {column for some in (headed, marked) if len(some) <= min(2, len(people) // 3) for column in some}

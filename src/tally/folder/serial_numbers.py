@@ -15,15 +15,17 @@ _TELLING = 3  # numbered rows
 
 def out_of_line(table: Table, rows: Sequence[Row], said: set[int]) -> Iterator[Problem]:
     """Warn where a list that began with 1, 2, 3 has a word for a number, begins anew, or goes on without numbers
-    after a gap, under one or with half a row (T278): whoever stands there helps to prove the margin. Of some rows
-    enough is `said`."""
+    after a gap, under one, with half a row or round somebody (T278): whoever stands there helps to prove the
+    margin. Of some rows enough is `said`."""
     for column in range(rows[0].columns["name"]) if len(rows) > _TELLING else ():
         numbers = [table.text(row.number, column).rstrip(".、") for row in rows]
         if numbers[:_TELLING] == ["1", "2", "3"]:
             merged = table.merged_down(column, rows[0].number)  # two rows under one number are one person
-            for before, row, number in [*zip(rows, rows[1:], numbers[1:], strict=False)][_TELLING - 1 :]:
+            for at in range(_TELLING, len(rows)):
+                before, row, number = rows[at - 1], rows[at], numbers[at]
                 apart = not number and (row.number > before.number + 1 or row.number in merged)
                 apart |= not number and _runs_on(row, (*rows[:_TELLING], before))
+                apart |= not number and _is_passed_over(numbers, at)
                 if number == "1" or number.isalpha() or apart:
                     found = say("序号到“{name}”这一行接不上了，这个人和下面的人仍算候选人", name=row["name"][:30])
                     remedy = say("是别的名单、签名的，移出这张工作表；是候选人的，把序号接着编")
@@ -31,6 +33,12 @@ def out_of_line(table: Table, rows: Sequence[Row], said: set[int]) -> Iterator[P
                         yield warning("T278", table.place(row.number, column), found, remedy)
                     break
             return
+
+
+def _is_passed_over(numbers: Sequence[str], at: int) -> bool:
+    """Whether the numbers go on round a row as if it were not there; one that was forgotten leaves a gap."""
+    before, after = numbers[at - 1], "".join(numbers[at + 1 : at + 2])
+    return before.isdecimal() and len(before) < 9 and after == str(int(before) + 1)
 
 
 def _runs_on(row: Row, above: Sequence[Row]) -> bool:

@@ -102,7 +102,9 @@ def look_over(sheet: ReadSheet, reading: Reading, *, summed: bool) -> None:
         told = " ".join(str(one.found) for one in reading.problems[sheet.first_problem :] if one.code == "T885")
         lines = () if sheet.skip or sheet.exported else passed_over(sheet.grid, piles, sheet.parts[0].layout)
         reading.problems += (one for one in lines if f"“{one.found.values.get('heading')}" not in told)
-        reading.problems += meant_for_both(sheet.tables(piles), piles) if sheet.election.contests[1:] else ()
+        reading.problems += (
+            meant_for_both(sheet.whole, sheet.tables(piles), piles) if sheet.election.contests[1:] else ()
+        )
         if piles[1:] and all(one.code not in ("T876", "T883") for one in reading.problems[sheet.first_problem :]):
             from tally.ballots.doubts.slid_rows import slid_rows
 

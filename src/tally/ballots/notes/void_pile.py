@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Container, Iterator, Mapping, Sequence
 
 import numpy as np
 
@@ -27,6 +27,8 @@ _HEADING = regex(
     r"\s*\w{0,2}[票序编]号\s*[(（](?!.*(有效|[含除]))\w{0,4}(无效|废|存疑|待定|不[计算]|剔除|列席)\w{0,3}[)）]\s*"
 )
 _WHOSE = regex(rf"^.{{0,20}}?({OFFICE}|组|箱|团|选票|ballots)+(选举|[计选]?票|录入|表)*[\W_]*")
+_VALID = regex(r"(?<![分否非])有效的?(选?票)?\W*(\d{1,4}张?\W?)?(\.\w{2,7})?$")
+_COUNTS = regex("有效|另选|弃权|空白|赞成|反对|全票|[组箱团]")  # what tells other valid ballots apart
 _MOST_TITLES, _LONGEST = 8, 80
 
 
@@ -42,6 +44,19 @@ def called_void(grid: Grid, names: Sequence[str], piles: Sequence[Pile]) -> Iter
         yield teams[0]
     elif not called and piles and not any(pile.across for pile in piles):
         yield from [*_further_down(grid, piles)] or _in_a_heading(grid, piles)
+
+
+def beside_the_valid(valid: Mapping[str, int], said: Container[str]) -> Iterator[Problem]:
+    """Warn of a smaller pile beside one that is called the valid ballots (T877): it may hold those set aside. `valid`
+    are the numbers that count by the piles' names; of some places enough was `said`."""
+    sheets = {name: name.rpartition(" › ")[2] for name in valid}
+    called = [name for name, sheet in sheets.items() if _VALID.search(sheet)]
+    for name, sheet in sheets.items() if called else ():
+        if 0 < valid[name] < valid[called[0]] and name not in said and not _COUNTS.search(sheet):
+            found = say(
+                "{other} 名叫有效票，这一摞不叫，其中{count}张也按有效票计入", other=called[0], count=valid[name]
+            )
+            yield warning("T877", name, found, TO_VOID)
 
 
 def _is_so_called(name: str) -> bool:

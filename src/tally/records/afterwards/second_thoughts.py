@@ -11,6 +11,7 @@ from typing import Any
 
 from tally.ballots.files.versions import added_though_retyped
 from tally.ballots.notes.other_occasion import added_on_trial, in_other_folders
+from tally.ballots.notes.void_pile import beside_the_valid
 from tally.ballots.other_team import teams_named
 from tally.counting.canvass import Canvass
 from tally.counting.entered import Entered
@@ -91,6 +92,8 @@ def second_thoughts(
         problems += added_though_retyped([pile.name for pile in piles])
     for result in canvass.results:
         problems += numbered_twice(result.piles, each_from_one=trial or election.numbering == "per-file")
+        told_of = {one.place for one in (*canvass.remarks, *problems) if one.code == "T877"}
+        problems += beside_the_valid({pile.name: pile.count.valid for pile in result.piles}, told_of)
         problems += added_on_trial([pile.name for pile in result.piles if pile.count.ballots]) if trial else ()
     return [*problems, *_untyped(canvass)]
 

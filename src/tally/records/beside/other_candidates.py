@@ -26,6 +26,7 @@ from tally.sheets.workbook import open_workbook
 A_LIST = regex(r"(?i)(?!.*(初步|预备|推荐|预选|旧)).*(候选人|candidate).*\.(xlsx?|et|ods|csv)")
 OF_OTHERS = regex("上一?届|[现连留]任|主席团|简[历介]")  # lists on which most candidates stand anyway
 _EARLIER = regex("初步|预备|推荐|预选|[旧原]|前[)）]?$")
+_FINAL = regex("定稿|终稿|最[终新]|正式|(调整|修改|批复)后")
 _DROPPED = regex("withdrawn|不(选|参加)了|[去拿划删]掉")
 _SHORT, _SMALL = 4096, 1 << 18  # bytes; a longer text is a speech or a method
 _FILES, _FEW = 8, 2  # looked into; people whom a later list lacks
@@ -76,7 +77,7 @@ def _gone(
         yield where, tuple(name for name in standing if any(is_against(line, [name]) for line in lines))
     for where, keys in lists.items():
         lacking = tuple(name for name in standing if name_key(name) not in keys)
-        if len(lacking) <= _FEW and len(standing) - len(lacking) > max(contest.seats, _FEW):
+        if (len(lacking) <= _FEW or _FINAL.search(where)) and len(standing) - len(lacking) > max(contest.seats, _FEW):
             yield where, lacking
 
 

@@ -23,7 +23,7 @@ from tally.domain.regex import regex
 _MOST = 4096  # ballots
 _TEAMS = 5  # of which one alone may be there beside their sum
 _A_PART = regex("[组团箱村片点队]|支部|社区|选区")
-_NO_PART = regex("[各全].|[复清重再初]点|主席团")
+_NO_PART = regex(r"[各全].|[复清重再初]点|主席团|([截到至止]|[上下]午)\w{1,2}点|\d点(?=[\d半钟前])")
 _SHOWN = 6  # ranges
 _FEWEST, _SELDOM = 6, 8  # rows; halls of that size, of which at most one has no two ballots alike
 

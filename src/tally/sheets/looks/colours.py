@@ -31,7 +31,7 @@ def dress_of(fill: int | None, text: int | None, *, stressed: bool = False) -> D
     >>> dress_of(0xFFFFFF, 0x1F1F1F), dress_of(0xFFFF00, 0xFF0000)
     ((None, None), (16776960, 16711680))
     """
-    behind = _HATCHED if fill is None else None if min(_parts(fill)) >= _PALE else fill
+    behind = _HATCHED if fill is None else None if min(_parts(fill)) > _PALE else fill
     ink = _parts(text or 0)
     if max(ink) - min(ink) >= _GREY or _GREYED <= min(ink) < _PALE:
         return behind, text

@@ -23,6 +23,14 @@ def test_a_missed_tab_in_a_row_that_was_filled_up(lead: int, asked: bool, tmp_pa
 
 
 @pytest.mark.parametrize(
+    ("row", "asked"), [(("○×", "○", "○", "_"), True), (("○○○", "×", "_", "_"), True), (("○×", "○", "○", "×"), False)]
+)
+def test_a_missed_tab_between_any_signs(row: tuple[str, ...], asked: bool, tmp_path: Path) -> None:
+    a_whole_folder(tmp_path, [*["○○○_", "○○_○"] * 8, row])
+    assert ("少按了 Tab" in tally("count", "ballots.xlsx", cwd=tmp_path).err) is asked
+
+
+@pytest.mark.parametrize(
     ("last", "said"),
     [
         ([[6, PEOPLE[5], "离任"]], ["T279"]),

@@ -133,7 +133,7 @@ class Batch:
     unlisted: int = 0
     nth: npt.NDArray[np.int64] | None = None
     skipped: tuple[tuple[int, int], ...] = ()
-    moved_up: tuple[tuple[int, int], ...] = ()  # ballots and candidates behind a sign typed twice
+    moved_up: tuple[tuple[int, int], ...] = ()  # ballots and candidates behind several signs in a cell
     teams: tuple[str, ...] = ()
     numbered_by_formula: bool = False
 

@@ -16,7 +16,7 @@ import numpy.typing as npt
 
 from tally.ballots.traces.filled_down import MOST, ONCE_IN
 from tally.domain.ballot import Batch
-from tally.domain.legend import WORDS, Legend, Mark, fold
+from tally.domain.legend import FAMILIES, WORDS, Legend, Mark, fold
 from tally.sheets.grid import Flags, Grid
 
 _LAST = 3  # cells; fewer may be the people whom an elector left out
@@ -42,10 +42,13 @@ def skipped_cells(grid: Grid, columns: Sequence[int], batch: Batch, legend: Lege
 
 def behind_two_signs(grid: Grid, columns: Sequence[int], batch: Batch) -> tuple[tuple[int, int], ...]:
     """Return the ballots and candidates to the right of the few cells with one sign twice: whoever misses the Tab key
-    has all further marks one column early, and the row's end need not show it."""
+    has all further marks one column early, and the row's end need not show it. Other signs in one cell may be the
+    elector's correction: they tell only where the row ends short."""
     if batch.ballots > MOST or batch.rows is None:
         return ()
-    cells = np.argwhere(_one_sign_twice(grid, grid.codes[np.array(columns, dtype=np.int64)[:, np.newaxis], batch.rows]))
+    codes = grid.codes[np.array(columns, dtype=np.int64)[:, np.newaxis], batch.rows]
+    short = grid.blank()[codes[np.argmax(columns)]]
+    cells = np.argwhere(_one_sign_twice(grid, codes) | (_several_signs(grid, codes) & short))
     few = cells.tolist() if _SELDOM * len(cells) <= batch.ballots else []
     return tuple(
         sorted({(ballot, at) for own, ballot in few for at, column in enumerate(columns) if column > columns[own]})
@@ -79,6 +82,12 @@ def _beside_two_signs(grid: Grid, codes: npt.NDArray[Any], columns: Sequence[int
 def _one_sign_twice(grid: Grid, codes: npt.NDArray[Any]) -> Flags:
     signs = {code: fold(grid.texts[code]) for code in grid.used(codes)}
     return np.asarray(grid.among([code for code, sign in signs.items() if sign and sign == sign[0] * 2])[codes])
+
+
+def _several_signs(grid: Grid, codes: npt.NDArray[Any]) -> Flags:
+    signs = {code: fold(grid.texts[code]) for code in grid.used(codes)}
+    several = [code for code, sign in signs.items() if sign[1:] and {*sign} <= FAMILIES.keys() - {"?"}]
+    return np.asarray(grid.among(several)[codes])
 
 
 def _broken_off(empty: Flags, batch: Batch) -> Flags:

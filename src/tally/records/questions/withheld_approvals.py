@@ -110,9 +110,9 @@ def withheld_approvals(canvass: Canvass) -> Iterator[Problem]:
 
 
 def missed_tabs(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Problem]:
-    """Ask about cells with one sign twice where the marks behind them decide (T888): moved up by a column, a ballot
+    """Ask about cells with several signs where the marks behind them decide (T888): moved up by a column, a ballot
     gives to one what it takes from the next."""
-    what = say("有一格录着两个同样的符号，只算一次：要是少按了一次 Tab，后面的符号都错了一列")
+    what = say("有一格录着两个同样的符号，或挤着几个符号：要是少按了 Tab，后面的符号都错了列")
     for result, pile in ((one, pile) for one in canvass.results for pile in one.piles):
         behind = [one for one in pile.withheld if one.why == Why.DOUBLED]
         if behind and result.count and not is_told(pile, canvass, said):

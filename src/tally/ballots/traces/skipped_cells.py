@@ -44,7 +44,7 @@ def behind_two_signs(grid: Grid, columns: Sequence[int], batch: Batch) -> tuple[
     """Return the ballots and candidates to the right of the few cells with one sign twice: whoever misses the Tab key
     has all further marks one column early, and the row's end need not show it. Other signs in one cell may be the
     elector's correction: they tell only where the row ends short."""
-    if batch.ballots > MOST or batch.rows is None:
+    if batch.ballots > MOST or batch.rows is None or not columns:
         return ()
     codes = grid.codes[np.array(columns, dtype=np.int64)[:, np.newaxis], batch.rows]
     short = grid.blank()[codes[np.argmax(columns)]]

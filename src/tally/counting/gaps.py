@@ -12,7 +12,7 @@ from tally.domain.regex import regex
 MOST_IN_A_ROW = 3  # numbers that are told one by one
 _OF_A_TEAM = regex(r"^\w\W?$|[\d组团箱]")  # before a number; the ballots that lack may then be another team's
 LAST_DIGITS = regex(r"(?s)(.*?)(\d{1,9})号?")
-_NOTED = regex(r"(\d{1,9})\([^\d组团]+\)")  # 41（流动）
+_NOTED = regex(r"(\d{1,9})(?:\([^\d组团]+\)|×\d{1,4})")  # 41（流动）, 60×6
 _HUNDRED = 100
 _A_TEAM = 5  # no other team has so many times fewer ballots than the one before it
 
@@ -38,6 +38,8 @@ def gaps(parts: Iterable[Numbers], lacking: int, *, to_the_end: bool = False, mo
     >>> gaps([Numbers.of(np.zeros(0, dtype=np.int64), ["DW-002", "DW-003"])], 2, to_the_end=True)
     ['DW-001', 'DW-004']
     >>> gaps([Numbers.of(np.array([1, 3, 5]), ["*2", "*4"])], 1)
+    []
+    >>> gaps([Numbers.of(np.array([1, 3, 4, 6]), ["F2", "F5", "7×3"])], 3)
     []
     >>> [gaps([Numbers.of(np.array([1, 2, last]))], 2, more=9) for last in (7, 6)]
     [['3–6'], []]
@@ -104,17 +106,18 @@ def _by_prefix(parts: Iterable[Numbers]) -> tuple[_Runs, dict[str, int]]:
         starts, stops = part.runs
         runs[""] += zip(starts.tolist(), stops.tolist(), strict=True)
         for text in part.texts:
-            if ending := LAST_DIGITS.fullmatch(text):
+            if ending := _NOTED.fullmatch(text):
+                noted.append(int(ending[1]))
+            elif ending := LAST_DIGITS.fullmatch(text):
                 series = ending[1].upper() if any(map(str.isalnum, ending[1])) else ""  # a star only points at a number
                 runs[series].append((int(ending[2]), int(ending[2]) + 1))
                 widths |= {series: len(ending[2])} if series and ending[2].startswith("0") else {}
-            elif ending := _NOTED.fullmatch(text):
-                noted.append(int(ending[1]))
     plain = runs[""]
     if len(noted) <= _HUNDRED and not any(at <= number < end for number in noted for at, end in plain):
         plain += ((number, number + 1) for number in {*noted})  # else they have a numbering of their own
     for series in [one for one in runs if one and len(runs[one]) <= MOST_IN_A_ROW and len(runs) <= _HUNDRED]:
-        first, stop = min(runs[series])[0], max(runs[series])[1]
-        if any(end == first for _, end in plain) and not any(at < stop and first < end for at, end in plain):
+        own, ends = runs[series], {end for _, end in (*plain, *runs[series])}
+        follow = all(first in ends for first, _ in own)
+        if follow and not any(at <= first < end for first, _ in own for at, end in plain):
             plain += runs.pop(series)  # F21 between 20 and 22
     return runs, widths

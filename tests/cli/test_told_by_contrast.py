@@ -69,3 +69,24 @@ def test_an_hour_is_no_counting_place(names: tuple[str, str], asked: bool, tmp_p
     )
     run = tally("count", "票.xlsx", "--seats", "3", cwd=tmp_path)
     assert ("加在了一起" in run.out + run.err) == asked, run.err
+
+
+@pytest.mark.parametrize(
+    ("post", "asked"),
+    [
+        ("另有任用", True),
+        ("退二线", True),
+        ("副镇长（不进党委）", True),
+        ("副镇长", False),
+        ("差额人选", False),
+        ("", False),
+    ],
+)
+def test_a_post_that_is_none_of_the_committee(post: str, asked: bool, tmp_path: Path) -> None:
+    rows = [*zip(PEOPLE, ("书记", "副书记", *["党委委员"] * 6, post), strict=True)]
+    a_workbook(a_folder(tmp_path, seats=7) / "candidates.xlsx", {"党委委员": [("姓名", "拟任职务"), *rows]})
+    assert ("T279" in tally("verify-margin", cwd=tmp_path).err) == asked
+
+
+def test_the_larger_pile_is_not_the_one_set_aside(tmp_path: Path) -> None:
+    assert "T877" not in tally("count", two_sheets(tmp_path, "Sheet1", "有效票")).err

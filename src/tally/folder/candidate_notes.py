@@ -73,6 +73,9 @@ _IN_PLACE_OF = regex(  # it is the other one who has left
     r"^[系现]?(?:[接顶代]替|接任)(?![人者为:：])[^，,；;。]{1,12}的[^，,；;。由被后（(]{2,3}(?:同志)?(?:[，,；;。]|$)"
 )
 _SIGNED = regex(r"(?!.?[选出]人)\w{2,3}人[:：]")
+_OF_A_MEMBER = regex(  # 拟任职务 that goes with a seat, or leaves it open
+    r"(?!.*(不进|不任|不再|退|免)).*(委员|常委|书记|[长席]|主任|差额|候选|人选|待定|[留连新]任|同上).*|[\W无同]*|[ -~]*"
+)
 _MERGED = 50  # columns
 _LONGEST = 20  # characters; longer texts in columns of other names tell of a life
 
@@ -170,6 +173,7 @@ def doubting_notes(table: Table, rows: Sequence[Row], candidates: Sequence[Candi
     moving = [(at, text) for at, text in heads if _OF_MOVES.search(text)]
     odd = dict((*_not_chosen(table, rows), *_odd_ones(table, rows, standing))) if rows else {}
     common = Counter(text.strip() for row in rows for text in {*table.rows[row.number]})
+    for_the_body = 3 * sum("委员" in who.post or "书记" in who.post for who in candidates) >= 2 * len(candidates)
     aside = [*side_notes(table, rows, denies)]
     replaced = [said[0] for text in common if (said := _IN_PLACE_OF.match(text)) and denies(said[0])]
     for row, who in zip(rows, candidates, strict=True):
@@ -184,6 +188,7 @@ def doubting_notes(table: Table, rows: Sequence[Row], candidates: Sequence[Candi
         moves = (f"{head}：{unread[at]}" for at, head in moving if _MOVES_OUT.fullmatch(unread.get(at, "")))
         remarks += (unread[at] for at, _ in standing if unread.get(at) in _IN_A_WORD)
         remarks += [who.post] if _DENIES.search(who.post) else []
+        elsewhere = who.post if for_the_body and not _OF_A_MEMBER.fullmatch(who.post) else ""
         remarks += (text for text in own if len(text) <= 2 * _LONGEST and _GONE.search(text))
         others = [who.distinction, who.post, *(text for text in unread.values() if len(text) <= _LONGEST)]
         others += (heading for at, heading in leaving.items() if _affirms(unread.get(at, "")))
@@ -194,7 +199,8 @@ def doubting_notes(table: Table, rows: Sequence[Row], candidates: Sequence[Candi
         noted = (who.remark, *named)  # what further columns say is quoted under the result
         unknown = (text for text in rare if (puts_in_doubt if text in noted else _is_no_description)(text))
         leaves = next(filter(_LEAVES.search, filter(None, (*remarks, *others))), "")
-        yield leaves or gone or next(unknown, "") or _in_brackets(row, who) or odd.get(row.number) or next(moves, "")
+        known = leaves or gone or next(unknown, "") or _in_brackets(row, who) or odd.get(row.number)
+        yield known or next(moves, elsewhere)
 
 
 def somebody_left(table: Table, candidates: Sequence[Candidate]) -> str:

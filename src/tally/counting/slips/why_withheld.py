@@ -45,6 +45,8 @@ class Why(IntEnum):
     PERHAPS = auto()  # beside another reason: whom the ballot's doubtful places may mean
     PRINTED = auto()  # a candidate's name written in: whom it would choose, were that a namesake
     DOUBLED = auto()  # one of the few with a sign twice in one cell: those behind it, whose marks may have moved up
+    KEY_MISSED = auto()  # one of the few that are empty at one end alone: whom it would approve, moved back
+    ONLY_SO = auto()  # and whom it approves only as it was typed
 
 
 OF_A_RUN = (Why.DRAGGED, Why.MISREAD, Why.INSTEAD, Why.BUNCHED)

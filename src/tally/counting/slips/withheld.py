@@ -17,6 +17,7 @@ from tally.counting.slips.change_point import lying_apart
 from tally.counting.slips.choices import Choices
 from tally.counting.slips.given_up import beyond_the_name, blank_at_the_end
 from tally.counting.slips.odd_heaps import left_empty, mistyped_heaps
+from tally.counting.slips.one_key_short import one_key_short
 from tally.counting.slips.reversed_rows import reversed_rows
 from tally.counting.slips.short_ballots import short_together
 from tally.counting.slips.short_drags import bunched, crossed_throughout, short_drags, void_alike, void_in_a_row
@@ -59,7 +60,7 @@ def withheld(batch: Batch, contest: Contest, method: Method, rulings: Collection
         *_written_in(pile),
     ]
     explained = {ballot for why, ballot, _ in found if why not in (Why.APART, Why.SHORT, Why.PRINTED, Why.DOUBLED)}
-    for why, ballot, people in (*found, *_otherwise_filled(pile, explained)):
+    for why, ballot, people in (*found, *_otherwise_filled(pile, explained), *_moved_back(pile)):
         if people or why is not Why.PERHAPS:
             yield Withheld(why, (batch.numbers and batch.numbers[ballot]) or str(ballot + 1), tuple(people))
 
@@ -140,6 +141,11 @@ def _passed_over(pile: Choices) -> _Found:
         for ballot in (np.flatnonzero(column[1:] & ~column[:-1]) + 1).tolist():
             if batch.marks[at, -1] == Mark.ABSTAIN and pile.room(ballot) == -1 and not batch.void[ballot]:
                 yield Why.PULLED_UP, ballot, pile.chosen(ballot)
+
+
+def _moved_back(pile: Choices) -> _Found:
+    for ballot, gained, lost in one_key_short(pile):
+        yield from ((Why.KEY_MISSED, ballot, gained), (Why.ONLY_SO, ballot, lost))
 
 
 def _with_a_gap(pile: Choices) -> _Found:

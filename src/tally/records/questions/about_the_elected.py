@@ -22,6 +22,7 @@ from tally.records.questions.fewer_ballots import (
     short_on_trial,
 )
 from tally.records.questions.like_piles import like_piles
+from tally.records.questions.missed_keys import missed_keys, missed_tabs
 from tally.records.questions.not_on_the_ballot import added_last, empty_columns, hardly_chosen, not_printed
 from tally.records.questions.other_columns import other_columns
 from tally.records.questions.other_readings import other_order_on_trial, other_readings
@@ -34,7 +35,6 @@ from tally.records.questions.unlike_piles import too_few_approvals, unlike_piles
 from tally.records.questions.unsettled_figures import lines_again, unsettled_figures
 from tally.records.questions.withheld_approvals import (
     lone_abstentions,
-    missed_tabs,
     seats_unused,
     short_ballots,
     withheld_approvals,
@@ -59,6 +59,7 @@ def about_the_elected(canvass: Canvass, record: Mapping[str, Any], *, trial: boo
         short_ballots,
         lone_abstentions,
         missed_tabs,
+        missed_keys,
     ):
         problems += ask(read, tuple(problems))
     problems += lines_again(canvass, tuple(problems))

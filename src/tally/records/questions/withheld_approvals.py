@@ -39,7 +39,7 @@ _EACH_BY_ITSELF = (
 )
 _OF_NAMES = (Why.UNSIGNED, Why.ONE_TOO_MANY, Why.UNOPPOSED, Why.GAINSAID)
 _HARDLY = 20  # one ballot in so many
-_LOOK_AGAIN = say("再看原票：符号漏录、录错的改正；与原票相同的，不用改")
+LOOK_AGAIN = say("再看原票：符号漏录、录错的改正；与原票相同的，不用改")
 _WITHHELD = {
     Why.VOIDED: (
         say("按整票无效计，录入的符号却没有超选"),
@@ -53,7 +53,7 @@ _WITHHELD = {
         say("只裁定了整张票有效，存疑的格没有算作赞成"),
         say("认定那一格是赞成的，另写一条裁定，写明是哪一列（候选人，或另选他人1）；不是的，不用改"),
     ),
-    Why.UNTYPED: (say("只有不赞成，其余各格都按弃权计"), _LOOK_AGAIN),
+    Why.UNTYPED: (say("只有不赞成，其余各格都按弃权计"), LOOK_AGAIN),
     Why.UNOPPOSED: (
         say("票上一个不赞成也没有，另选的人没有算作赞成"),
         say(
@@ -65,22 +65,22 @@ _WITHHELD = {
         say("另选他人只有姓名、没有符号，没有算作赞成"),
         say("再看原票：符号漏录的补上；票上就没有画的，核对 writein_unmarked 是不是照大会通过的选举办法抄的"),
     ),
-    Why.ONE_TOO_MANY: (say("已经选满，另选他人只有姓名、没有符号，按有效票计；画了符号的就是超选"), _LOOK_AGAIN),
-    Why.GAINSAID: (say("另选他人的符号不是赞成，没有算作赞成"), _LOOK_AGAIN),
+    Why.ONE_TOO_MANY: (say("已经选满，另选他人只有姓名、没有符号，按有效票计；画了符号的就是超选"), LOOK_AGAIN),
+    Why.GAINSAID: (say("另选他人的符号不是赞成，没有算作赞成"), LOOK_AGAIN),
     Why.PRINTED: (
         say("另选的是票上已印的姓名，没有另外计票：可能是同名的另一个人"),
         say("是另一个人的，在姓名后面的括号里写明是哪一位，再计票"),
     ),
-    Why.DRAGGED: (say("同一人一连都是不赞成或都空着，不像巧合：可能是拖下来的"), _LOOK_AGAIN),
-    Why.UNWRITTEN: (say("同一摞里别的票常另选同一个人，这一段却一张也没有，不像巧合：可能漏录了另选他人"), _LOOK_AGAIN),
-    Why.ALL_VOID: (say("都因同一个原因无效，多得少见，或连在一起：可能是拖下来的"), _LOOK_AGAIN),
-    Why.VOID_HEAP: (say("一行几张票都按整票无效计：可能只是其中一张无效"), _LOOK_AGAIN),
-    Why.BUNCHED: (say("超选的或全不赞成的票集中在这一段，不像巧合：可能有一列是拖下来的，或错了行"), _LOOK_AGAIN),
-    Why.SKIPPED: (say("别的票多是填满的，这几张却有空着的格，按弃权计：可能是漏录的"), _LOOK_AGAIN),
-    Why.MISREAD: (say("这几行与其余的票大不相同：可能录反了符号、录成了划掉的人，或整行错了一列"), _LOOK_AGAIN),
-    Why.CIRCLED: (say("○按选举办法是弃权，这一摞只有一个人有○：可能是把赞成录成了○"), _LOOK_AGAIN),
-    Why.CALLED_VALID: (say("录在“有效票”里，却选得过多，按无效票计：可能有一格录错了"), _LOOK_AGAIN),
-    Why.PULLED_UP: (say("多选了一人，那一列的最后一格又空着：可能删去过一格，下面的都错上了一行"), _LOOK_AGAIN),
+    Why.DRAGGED: (say("同一人一连都是不赞成或都空着，不像巧合：可能是拖下来的"), LOOK_AGAIN),
+    Why.UNWRITTEN: (say("同一摞里别的票常另选同一个人，这一段却一张也没有，不像巧合：可能漏录了另选他人"), LOOK_AGAIN),
+    Why.ALL_VOID: (say("都因同一个原因无效，多得少见，或连在一起：可能是拖下来的"), LOOK_AGAIN),
+    Why.VOID_HEAP: (say("一行几张票都按整票无效计：可能只是其中一张无效"), LOOK_AGAIN),
+    Why.BUNCHED: (say("超选的或全不赞成的票集中在这一段，不像巧合：可能有一列是拖下来的，或错了行"), LOOK_AGAIN),
+    Why.SKIPPED: (say("别的票多是填满的，这几张却有空着的格，按弃权计：可能是漏录的"), LOOK_AGAIN),
+    Why.MISREAD: (say("这几行与其余的票大不相同：可能录反了符号、录成了划掉的人，或整行错了一列"), LOOK_AGAIN),
+    Why.CIRCLED: (say("○按选举办法是弃权，这一摞只有一个人有○：可能是把赞成录成了○"), LOOK_AGAIN),
+    Why.CALLED_VALID: (say("录在“有效票”里，却选得过多，按无效票计：可能有一格录错了"), LOOK_AGAIN),
+    Why.PULLED_UP: (say("多选了一人，那一列的最后一格又空着：可能删去过一格，下面的都错上了一行"), LOOK_AGAIN),
     Why.SPOILT: (
         say("按整票无效计，另一种选票的这几个票号也无效：可能是复制工作表时留下的"),
         say("两种选票都再看原票：有效的，清空整票无效一格；确是无效的，不用改"),
@@ -91,7 +91,7 @@ _WITHHELD = {
     ),
 }
 # Where a sign abstains, such cells need not be empty.
-_IN_INK = _WITHHELD | {Why.SKIPPED: (say("这几张有按弃权计的格，填法与别的票不同：可能是漏录、录错的"), _LOOK_AGAIN)}
+_IN_INK = _WITHHELD | {Why.SKIPPED: (say("这几张有按弃权计的格，填法与别的票不同：可能是漏录、录错的"), LOOK_AGAIN)}
 
 
 def withheld_approvals(canvass: Canvass) -> Iterator[Problem]:
@@ -107,21 +107,6 @@ def withheld_approvals(canvass: Canvass) -> Iterator[Problem]:
         for one in _withheld(result, votes_of(result.count), told + own, words) if result.count is not None else ():
             if one.place not in unmarked or one.found.values["what"] not in of_empty_cells:
                 yield one
-
-
-def missed_tabs(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Problem]:
-    """Ask about cells with several signs where the marks behind them decide (T888): moved up by a column, a ballot
-    gives to one what it takes from the next."""
-    what = say("有一格录着两个同样的符号，或挤着几个符号：要是少按了 Tab，后面的符号都错了列")
-    for result, pile in ((one, pile) for one in canvass.results for pile in one.piles):
-        behind = [one for one in pile.withheld if one.why == Why.DOUBLED]
-        if behind and result.count and not is_told(pile, canvass, said):
-            votes, moved = votes_of(result.count), Counter(who for one in behind for who in one.people * 2)
-            readings = (Counter({**votes, who: votes[who] + by}) for who in moved for by in (moved[who], -moved[who]))
-            if names := tuple(sorted({name for other in readings for name in concerned(result, votes, other)})):
-                numbers = in_short([*dict.fromkeys(one.number for one in behind)])
-                found = say("票号{numbers}：{what}；这关系到{names}是否当选", numbers=numbers, what=what, names=names)
-                yield warning("T888", pile.name, found, _LOOK_AGAIN)
 
 
 def is_of_bare_names(problem: Problem) -> bool:
@@ -154,7 +139,7 @@ def short_ballots(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Problem
                 )
                 numbers = in_short([*dict.fromkeys(one.number for one in short if who in one.people)])
                 found = say("票号{numbers}：{what}；这关系到{names}是否当选", numbers=numbers, what=what, names=names)
-                yield warning("T888", pile.name, found, _LOOK_AGAIN)
+                yield warning("T888", pile.name, found, LOOK_AGAIN)
                 break
 
 
@@ -187,7 +172,7 @@ def lone_abstentions(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Prob
                     names=names,
                 )
                 most = max((pile.count.candidates[at].abstain, pile.name) for pile in result.piles)
-                yield warning("T888", most[1], found, _LOOK_AGAIN)
+                yield warning("T888", most[1], found, LOOK_AGAIN)
 
 
 def _spoilt_on_both(canvass: Canvass, result: ContestResult) -> bool:

@@ -1,0 +1,45 @@
+"""A typist misses one key, and the rest of the row stands a column early: asked where that may elect another."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from random import Random
+
+import pytest
+
+from building import a_folder, a_workbook, ballot_rows
+from cli.test_sorted_in_the_middle import PEOPLE, counted
+from running import tally
+
+FOR_ONE, FOR_THE_OTHER = "○○○○○○○××", "○○○○○○×○×"
+ASKED = "要是少按、多按了一键"
+
+
+def a_hall(lead: int, *odd: str) -> list[str]:
+    """The seventh candidate leads the eighth by so many, before the `odd` ballots."""
+    others = [f"{'○' * at}×{'○' * (7 - at)}×" for at in range(6)] * 4
+    ballots = [*others, *[FOR_ONE] * (20 + lead), *[FOR_THE_OTHER] * 20, *odd]
+    Random(1).shuffle(ballots)
+    return ballots
+
+
+@pytest.mark.parametrize(
+    ("lead", "odd", "asked"),
+    [
+        (1, ["○○○○○○○×_"] * 2, True),
+        (4, ["○○○○○×○×_"] * 5, True),
+        (-1, ["_○○○○○○×○"] * 2, True),
+        (3, ["○○○○○○○×_"] * 2, False),  # five ahead, and two rows are worth four
+        (-4, ["○○○○○○○×_", "○_○○○○○××", "○○_○○○○××"] * 2, False),  # here cells are left empty
+    ],
+)
+def test_rows_that_are_empty_at_one_end_alone(lead: int, odd: list[str], asked: bool, tmp_path: Path) -> None:
+    said = counted(tmp_path, a_hall(lead, *odd)).err
+    assert ("已写入" in said, ASKED in said) == (True, asked), said
+
+
+def test_one_row_of_a_heap(tmp_path: Path) -> None:
+    heaps = {FOR_ONE: 20, FOR_THE_OTHER: 8, "○○○○○○○×_": 15, "×○○○○○○○×": 10, "○×○○○○○○×": 7}
+    rows = ballot_rows([(*marks, str(size)) for marks, size in heaps.items()], ("票号", *PEOPLE, "张数"))
+    a_workbook(a_folder(tmp_path, names=PEOPLE, seats=7, present=60) / "ballots.xlsx", {"党委委员": rows})
+    assert ASKED in tally("count", "ballots.xlsx", cwd=tmp_path).err

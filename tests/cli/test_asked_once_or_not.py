@@ -71,3 +71,17 @@ def test_senders_are_known_by_their_names_under_any_heading(twice: bool, tmp_pat
     a_workbook(a_folder(tmp_path, present=16) / "ballots.xlsx", {"Sheet1": [head, *rows]})
     said = tally("count", "ballots.xlsx", cwd=tmp_path).err
     assert ("T886" in said, people[4] in said) == (twice, False)
+
+
+def test_where_a_name_needs_no_cross_its_sign_matters(tmp_path: Path) -> None:
+    a_whole_folder(tmp_path, [*TEN[:9], (*"○○__", "钱夏至")])
+    edit_settings(tmp_path, ('writein_unmarked = "abstain"', "writein_needs_oppose = false"))
+    assert "T112" in tally("count", "ballots.xlsx", cwd=tmp_path).err
+
+
+def test_beside_a_name_that_waits_for_a_ruling_the_sign_is_asked_for(tmp_path: Path) -> None:
+    head = ("票号", *NAMES, "另选他人1", "另选他人1符号", "另选他人2", "另选他人2符号")
+    rows = ballot_rows([*TEN[:9], (*"○___", "钱夏至", "", "林小寒", "?")], head)
+    a_workbook(a_folder(tmp_path) / "ballots.xlsx", {"党委委员": rows})
+    edit_settings(tmp_path, ('writein_unmarked = "abstain"', ""), ("writein_boxes = 1", "writein_boxes = 2"))
+    assert "T112" in tally("count", "ballots.xlsx", cwd=tmp_path).err

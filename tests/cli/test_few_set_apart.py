@@ -32,6 +32,7 @@ GONE = {
     "a day": with_a_column("调离时间", "2026.11.3", ""),
     "a sign with its colour": with_a_column("上届委员不再提名", "✔\ufe0f", "正常"),
     "a comrade": {"党委委员": LIST, "落选人员": [(f"{NAMES[2]}同志",)]},
+    "a heading that the list knows": with_a_column("是否退出", "是", "否"),
     "a sheet": {"党委委员": LIST, "不再提名": [("姓名",), (NAMES[2],)]},
     "a title": {"党委委员": LIST, "Sheet2": [("调出人员名单",), ("序号", "姓名"), (1, NAMES[2])]},
 }

@@ -60,3 +60,11 @@ def test_the_only_column_of_void_ballots_between_both_committees(note: str, tmp_
     rows = [[*row, "破损" * (row[0] == 3), *marks] for row, marks in zip(COMMITTEE[1:], VARIED, strict=False)]
     said = both(tmp_path, Sheet1=[["票号", *NAMES, f"整票无效{note}", *OTHERS], *rows]).err
     assert ("已写入" in said, "只算在了党委委员的选票上" in said) == (True, not note)
+
+
+def test_tables_side_by_side_with_numbers_of_their_own(tmp_path: Path) -> None:
+    rows = [
+        [*row, "破损" * (row[0] == 3), "", row[0], *marks] for row, marks in zip(COMMITTEE[1:], VARIED, strict=False)
+    ]
+    said = both(tmp_path, Sheet1=[["票号", *NAMES, "整票无效", "", "票号", *OTHERS], *rows]).err
+    assert ("已写入" in said, "只算在了" in said) == (True, False), said

@@ -5,10 +5,13 @@ from __future__ import annotations
 from pathlib import Path
 from random import Random
 
+import numpy as np
 import pytest
 
 from building import a_folder, a_workbook, ballot_rows
 from running import Run, tally
+from tally.counting.twice.pasted_twice import Pasted
+from tally.counting.twice.sorted_stretch import sorted_anywhere
 
 PEOPLE = ("王小满", "周谷雨", "马立春", "孙惊蛰", "白寒露", "李清明", "何秋分", "陈大雪", "郑小暑")
 
@@ -34,8 +37,17 @@ def test_wherever_both_stretches_stand(first: int, second: int, size: int, tmp_p
     assert (run.status != 0, "不论次序" in run.err) == (True, True), run.err
 
 
-@pytest.mark.parametrize(("size", "status"), [(25, 3), (70, 1)])
+@pytest.mark.parametrize(("size", "status"), [(40, 3), (70, 1)])
 def test_an_edited_copy_is_refused_where_it_can_be_no_chance(size: int, status: int, tmp_path: Path) -> None:
     box = a_box(1, 2 * size)
-    run = counted(tmp_path, [*box, *sorted(["×××○○○○○○", *box[1:size]])])
-    assert (run.status, "T322" in run.err, status == 3 or "几乎相同" in run.err) == (status, True, True), run.err
+    copy = sorted(box[:size])
+    copy[size // 3], copy[size // 2] = "×××○○○○○○", "○×××○○○○○"
+    run = counted(tmp_path, [*box, *copy])
+    assert (run.status, "几乎相同" in run.err) == (status, True), run.err
+
+
+def test_two_stretches_may_touch_and_one_must_lie_as_it_came() -> None:
+    box = np.random.default_rng(0).integers(0, 25, 87).astype(np.uint32)
+    before, twice, after = box[:27], box[27:62], box[62:]
+    assert sorted_anywhere(np.concatenate([before, twice, np.sort(twice), after])) == Pasted(27, 62, 35)
+    assert sorted_anywhere(np.concatenate([before, np.sort(twice), np.sort(twice)[::-1], after])) is None

@@ -79,3 +79,9 @@ def test_an_election_under_a_name_that_a_program_gave_it_is_one_too(name: str, t
     for text in (f"{same}# 备份", "[[contest]] 每种选票一段"):
         (second / name).write_text(text, encoding="gb18030")
         assert "T124" not in tally("count", "again/ballots.xlsx", cwd=first).err
+
+
+def test_settings_astray_in_a_folder_above_both_are_nobodys(tmp_path: Path) -> None:
+    folder, other = a_whole_folder(tmp_path / "town"), a_whole_folder(tmp_path / "U盘", seats=2)
+    (other / "election.toml").rename(tmp_path / "election.toml.txt")
+    assert "T124" not in tally("count", "../U盘/ballots.xlsx", cwd=folder).err

@@ -29,7 +29,8 @@ def one_key_short(pile: Choices) -> Iterator[tuple[int, list[int], list[int]]]:
         short = alone & empty[order[-1]]
         rows, elsewhere = (int(np.count_nonzero(cells[..., lines])) for cells in (short, empty[order[1:-1]]))
         if rows <= max(1, len(lines) // _SELDOM) and 2 * elsewhere <= rows:
-            for ballot in np.flatnonzero(short).tolist():
+            # A first cell that leaves a choice unused was passed over, and nothing has moved.
+            for ballot in (one for one in np.flatnonzero(short).tolist() if order is columns or not pile.room(one)):
                 typed = (batch.marks[order[:-1], ballot] == int(Mark.APPROVE)).tolist()
                 gained, lost = _moved_back(typed, pile.room(ballot))
                 yield ballot, [order[at] for at in gained], [order[at] for at in lost]

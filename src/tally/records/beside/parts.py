@@ -80,9 +80,13 @@ def is_among(pile: PileCount, counted: Sequence[PileCount]) -> bool:
     batches = [other.batch for other in counted if isinstance(other.batch, Batch)]
     if not isinstance(pile.batch, Batch) or not batches:
         return bool(batches) or len(counted) == 1
-    numbered = {ballot for batch in batches for ballot in zip(batch.numbers or (), _ballots(batch), strict=False)}
+    each = [{*zip(batch.numbers or (), _ballots(batch), strict=False)} for batch in batches]
+    numbered = set().union(*each)
     own, numbers = _ballots(pile.batch), pile.batch.numbers or ("1",)
-    if pile.batch.numbers and numbered.issuperset(zip(numbers, own, strict=True)):
+    # Where teams number alike, another team's seventh ballot does not vouch for this one's.
+    apart = len({number for number, _ in numbered}) < sum(map(len, each)) and len({*numbers}) == len(numbers)
+    homes = (each if apart else [numbered]) if pile.batch.numbers else []
+    if any(home.issuperset(zip(numbers, own, strict=True)) for home in homes):
         return True
     renumbered = not numbered or len(own) >= (_A_PILE if "1" in numbers else TELLING)
     holding = (ballots for ballots in map(_ballots, batches) if b"|".join(own) in b"|".join(ballots))

@@ -257,10 +257,10 @@ class _Count:
         if other.inputs and other.refused and not listed:
             yield warning("T873", shown, _UNREAD, _REMEDY)
         elif any(pile.read for piles in other.piles.values() for pile in piles):
-            for contest in self.record["contests"]:
-                if contest["outcome"]["status"] != "void":
-                    yield from self._of_contest(contest, other.piles[contest["id"]], shown)
-            yield from self._of_its_notes(other)
+            valid = [(one, other.piles[one["id"]]) for one in self.record["contests"] if _is_valid(one)]
+            said = [problem for kept, piles in valid for problem in self._of_contest(kept, piles, shown)]
+            whole = any(_is_whole(self._total(kept, piles), kept) for kept, piles in valid)  # counted with its rulings
+            yield from [*said, *self._of_its_notes(other)] or (() if whole else self._of_other_rulings(other, shown))
         elif any(holds_rulings(sheet.sheet) and len(sheet.rows) > 1 for sheet in other.sheets):
             if self.away:
                 yield from self._of_other_rulings(other, shown)
@@ -379,6 +379,10 @@ def _is_another_vote(grid: Grid, record: Record) -> bool:
         for kept in record.get("contests", ())
         for row in grid.rows_with("票号".__eq__, HEADER_WITHIN)
     )
+
+
+def _is_valid(kept: Record) -> bool:
+    return bool(kept["outcome"]["status"] != "void")
 
 
 def _is_whole(total: Count, kept: Record) -> bool:

@@ -36,6 +36,8 @@ _AN_ID = regex(  # headings
     r"[帐账]号|(用户|设备)标识|设备[号码]|(qq|钉钉|企业微信)号?$|(union|open|user|u|用户|钉钉|设备)id$"
 )
 _A_CODE = regex(r"(?a)(?=.*\d)(?!\d{1,4}[-/.]\d+\b)[\w@.+=-]{4,64}")  # no day, fraction or network address
+_PADDING = regex(r"^(\(?\+?86\)?-?(?=1\d{10}$)|0+(?=\d+$))")  # 007 is 7, with or without the country's code
+_A_SEAT = regex(r"第?\d+排\d+[座号]?")
 _FREE = regex("来源详情|自定义|附加参数")  # headings: the link that was sent to somebody may fill these
 _NO_CODES = regex("委|选|赞成|同意|反对|弃权|年|月|日|时|time|分|ip|[编序]号|渠道")  # headings
 _MANY, _AGAIN = 10, 3  # answers; how often one person may have sent them
@@ -86,6 +88,7 @@ def own_codes(grid: Grid) -> Iterator[tuple[int, dict[int, str]]]:
         who = _senders(grid, column)
         times = Counter(who.values())
         coded = _FREE.search(heading) or all(map(_A_CODE.fullmatch, times)) or _are_names(times)
+        coded = coded or all(map(_A_SEAT.fullmatch, times))
         if coded and 4 * len(times) > 3 * len(who):  # what many have is the form's word for nobody
             yield column, {row: text for row, text in who.items() if times[text] <= _AGAIN}
 
@@ -96,7 +99,7 @@ def _are_names(texts: Collection[str]) -> bool:
 
 def _senders(grid: Grid, column: int) -> dict[int, str]:
     bare = enumerate(("".join(text.split()) for text in grid.column_texts(column, 1)), 1)
-    return {row: text for row, text in bare if not re.search(_NOBODY, text)}
+    return {row: _PADDING.sub("", text) for row, text in bare if not re.search(_NOBODY, text)}
 
 
 def _all_came_again(grid: Grid, who: Mapping[int, str], noted: Sequence[int]) -> bool:

@@ -3,9 +3,12 @@
 from __future__ import annotations
 
 from collections import defaultdict
+from itertools import pairwise
+from string import digits
 
 import numpy as np
 
+from tally.ballots.ballot_columns import NUMBER_HEADING
 from tally.ballots.headings import folded
 from tally.ballots.other_team import WITHIN, team_called, teams_named
 from tally.ballots.traces.filled_down import MOST
@@ -18,6 +21,7 @@ _CALLED |= dict.fromkeys(("组", "组号", "组名", "分组", "计票小组", "
 _CALLED |= dict.fromkeys(("录入人", "录入员", "计票人", "计票员", "计票点"), "")
 _BARE = regex(r"第?([\d一二三四五六七八九十]+|[A-H甲乙丙丁戊己庚辛])号?")
 TEAMS_IN_ALL = regex(r"[共分][为成]?\s*(\w{1,2}?)\s*个?小?组")
+_A_TEAM = 8  # ballots, at least
 _MOST_TEAMS = 32  # more are something else, or too small to compare
 
 
@@ -45,6 +49,29 @@ def teams_of(grid: Grid, heading: int, batch: Batch) -> tuple[str, ...]:
     titles = (text for row in range(min(heading, WITHIN)) for text in grid.row_texts(row) if text)
     named = {team for text in titles for team in teams_named(TEAMS_IN_ALL.sub("", text))}
     return (team_called(*min(named)),) * batch.ballots if len(named) == 1 else ()
+
+
+def stretches_of(batch: Batch) -> tuple[str, ...]:
+    """Return for each ballot what its stretch is called, where a sheet names no teams and shows their borders: 票号
+    that begin otherwise (A01, 2-1, 301), or other rows between the ballots, such as a 小计."""
+    if len({*batch.teams}) > 1 or batch.nth is not None or batch.rows is None:
+        return ()
+    if not 2 * _A_TEAM <= batch.ballots <= MOST:
+        return ()
+    numbers = batch.numbers or [""] * batch.ballots
+    by_number = [at for at in range(1, batch.ballots) if _begins_anew(numbers[at - 1], numbers[at])]
+    by_row = (np.flatnonzero(np.diff(batch.lines_of(NUMBER_HEADING)) > 1) + 1).tolist()
+    for cuts in (by_number, by_row):
+        bounds = [*pairwise([0, *cuts, batch.ballots])]
+        if 1 < len(bounds) <= _MOST_TEAMS and all(end - first >= _A_TEAM for first, end in bounds):
+            return tuple(f"第{first + 1}—{end}张" for first, end in bounds for _ in range(first, end))
+    return ()
+
+
+def _begins_anew(before: str, number: str) -> bool:
+    if before.isdecimal() and number.isdecimal():
+        return len(number) < 10 > len(before) and int(number) % 100 == 1 and int(number) != int(before) + 1
+    return before.rstrip(digits) != number.rstrip(digits)
 
 
 def by_team(batch: Batch) -> dict[str, Batch]:

@@ -61,6 +61,7 @@ class Pile:
     teams: Mapping[str, Pile] = field(default_factory=dict, compare=False)  # its parts, as a column 组别 names them
     marks: Marks | None = field(default=None, compare=False)  # of its first ballots
     summed: Summed = field(default_factory=dict, compare=False)
+    stretches: tuple[Pile, ...] = field(default=(), compare=False)  # its parts, where only borders show them
 
     @property
     def lines(self) -> list[int]:

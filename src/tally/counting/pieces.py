@@ -22,7 +22,7 @@ from tally.ballots.columnar.column_file import read_block, read_head
 from tally.ballots.diagnosis.other_paper import traced_to_the_name
 from tally.ballots.notes.unused_text import Unused
 from tally.ballots.rulings.rulings_file import rulings_beside
-from tally.ballots.team_column import by_team
+from tally.ballots.team_column import by_team, stretches_of
 from tally.ballots.text_blocks import BLOCK_SIZE, is_long, read_text_blocks
 from tally.ballots.traces.number_order import is_sorted_by_marks, put_back, said_by_number
 from tally.counting.cutting import Piece
@@ -80,6 +80,7 @@ class PileCount:
     full: int | None = None  # ballots that choose as many as there are seats, or more, where they were seen whole
     teams: tuple[PileCount, ...] = ()  # its parts by the column 组别, to be compared and never added
     summed: Summed = field(default_factory=dict)
+    stretches: tuple[PileCount, ...] = ()  # and by its borders alone, where it has no such column; no partial has them
 
 
 @frozen(eq=False)
@@ -263,7 +264,13 @@ def _count_batch(
         columns=columns,
         full=None if part else full_ballots(settled.batch, contest),
         teams=teams,
+        stretches=() if part else _stretches(election, batch, settled.batch),
     )
+
+
+def _stretches(election: Election, typed: Batch, settled: Batch) -> tuple[PileCount, ...]:
+    called = stretches_of(typed)
+    return _teams(election, replace(typed, teams=called), replace(settled, teams=called)) if called else ()
 
 
 def _teams(election: Election, typed: Batch, settled: Batch) -> tuple[PileCount, ...]:

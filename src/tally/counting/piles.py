@@ -111,7 +111,8 @@ def as_pile(pile: PileCount) -> Pile:
     """Return what a canvass keeps of a pile."""
     teams = {team.team: as_pile(team) for team in pile.teams}
     traces = pile.withheld, pile.columns, pile.full, teams, pile.patterns.marks, pile.summed
-    return Pile(pile.name, pile.count, pile.seen, pile.numbers, *traces)
+    stretches = tuple(map(as_pile, pile.stretches))
+    return Pile(pile.name, pile.count, pile.seen, pile.numbers, *traces, stretches)
 
 
 def read_piles(

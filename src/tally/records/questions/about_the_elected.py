@@ -56,6 +56,7 @@ def about_the_elected(canvass: Canvass, record: Mapping[str, Any], *, trial: boo
         too_few_approvals,
         _of_teams,
         other_columns,
+        _of_stretches,
         short_ballots,
         lone_abstentions,
         missed_tabs,
@@ -100,3 +101,14 @@ def _of_teams(canvass: Canvass, said: Sequence[Problem]) -> list[Problem]:
     teams = replace(canvass, results=tuple(results))
     asked = chain(like_piles(teams), unlike_piles(teams), too_few_approvals(teams, said), other_columns(teams, said))
     return [*islice((one for one in asked if one not in said), 1)]
+
+
+def _of_stretches(canvass: Canvass, said: Sequence[Problem]) -> list[Problem]:
+    """Ask about a stretch between borders that is unlike the rest of its contest, where its sheet showed nothing."""
+    if all(is_told(pile, canvass, said) for result in canvass.results for pile in result.piles if pile.stretches):
+        return []
+    results = (
+        replace(one, piles=tuple(part for pile in one.piles for part in pile.stretches or (pile,)))
+        for one in canvass.results
+    )
+    return [*islice((one for one in unlike_piles(replace(canvass, results=tuple(results))) if one not in said), 1)]

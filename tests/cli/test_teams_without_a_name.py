@@ -1,0 +1,72 @@
+"""Teams that only their numbers or borders tell apart are held against each other as those with files are."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from random import Random
+
+import pytest
+
+from building import NAMES, a_folder, a_workbook, ballot_rows
+from cli.test_sorted_in_the_middle import PEOPLE
+from running import tally
+
+HEAD = ("票号", *PEOPLE)
+EACH_FROM_ONE = '[input]\nnumbering = "per-file"\n'
+
+
+def a_team(seed: int) -> list[str]:
+    """The eighth candidate is one vote ahead of the seventh, and the ninth has few."""
+    chance = Random(seed)
+    crossed = [(6, 8)] * 8 + [(7, 8)] * 7 + [(6, 7)] + [(chance.randrange(6), 8) for _ in range(6)]
+    crossed += [(chance.randrange(3), chance.randrange(3, 6)) for _ in range(3)]
+    chance.shuffle(crossed)
+    return ["".join("×" if at in two else "○" for at in range(9)) for two in crossed]
+
+
+@pytest.mark.parametrize("border", ["letters", "hundreds", "sums"])
+@pytest.mark.parametrize("swapped", [False, True])
+def test_one_team_with_two_columns_swapped(border: str, swapped: bool, tmp_path: Path) -> None:
+    rows: list[tuple[object, ...]] = [HEAD]
+    for nth in range(4):
+        team = [one[:7] + one[:6:-1] if swapped and nth == 2 else one for one in a_team(nth)]
+        numbers = {"letters": "ABCD"[nth] + "{:02}", "hundreds": f"{nth + 1}" + "{:02}"}.get(border)
+        rows += ((numbers.format(at) if numbers else 25 * nth + at, *one) for at, one in enumerate(team, 1))
+        rows += [("小计", *(sum(one[at] == "○" for one in team) for at in range(9)))] if border == "sums" else ()
+    a_workbook(a_folder(tmp_path, names=PEOPLE, seats=7, present=100) / "ballots.xlsx", {"党委委员": rows})
+    said = tally("count", "ballots.xlsx", cwd=tmp_path).err
+    assert ("已写入" in said, "T880" in said, "第51—75张" in said) == (True, swapped, swapped), said
+
+
+@pytest.mark.parametrize("corrected", [False, True])
+def test_another_teams_ballot_of_that_number_vouches_for_nothing(corrected: bool, tmp_path: Path) -> None:
+    first, second = a_team(0), a_team(1)
+    at = next(at for at in range(25) if first[at] != second[at])
+    later = [first[at] if corrected and nth == at else one for nth, one in enumerate(second)]
+    a_folder(tmp_path, names=PEOPLE, seats=7, present=50, extra=EACH_FROM_ONE)
+    for name, ballots in {"一组": first, "二组": second, "小林": later}.items():
+        a_workbook(tmp_path / f"{name}.xlsx", {"党委委员": ballot_rows(ballots, HEAD)})
+    assert ("T873" in tally("count", "一组.xlsx", "二组.xlsx", cwd=tmp_path).err) == corrected
+
+
+@pytest.mark.parametrize(
+    ("heading", "form", "again"),
+    [("代表证号", "{:03}", "4"), ("手机号", "138000000{:02}", "+86 13800000004"), ("座位", "1排{}座", "1排4座")],
+)
+def test_one_sender_in_two_spellings(heading: str, form: str, again: str, tmp_path: Path) -> None:
+    people = [*map(form.format, range(1, 16)), again]
+    rows = [(at, f"2026/11/20 10:{at:02}:07", who, "┋".join(NAMES[at % 2 :][:3])) for at, who in enumerate(people, 1)]
+    head = ("序号", "提交答卷时间", heading, "请选择您赞成的党委委员候选人")
+    a_workbook(a_folder(tmp_path, present=16) / "ballots.xlsx", {"Sheet1": [head, *rows]})
+    assert "T886" in tally("count", "ballots.xlsx", cwd=tmp_path).err
+
+
+@pytest.mark.parametrize("ruled", [False, True])
+def test_rulings_in_a_copy_of_one_teams_file(ruled: bool, tmp_path: Path) -> None:
+    head, *rows = ballot_rows([*a_team(0), *a_team(1)], HEAD)
+    rulings = [("选票类别", "票号", "列", "认定为", "裁定人", "理由"), ("党委委员", 30, "", "无效", "罗白云", "有记号")]
+    a_folder(tmp_path, names=PEOPLE, seats=7, present=50)
+    a_workbook(tmp_path / "一组.xlsx", {"党委委员": [head, *rows[:25]]})
+    a_workbook(tmp_path / "二组.xlsx", {"党委委员": [head, *rows[25:]]})
+    a_workbook(tmp_path / "罗主任.xlsx", {"党委委员": [head, *rows[25:]], "裁定": rulings[: 1 + ruled]})
+    assert ("T511" in tally("count", "一组.xlsx", "二组.xlsx", cwd=tmp_path).err) == ruled

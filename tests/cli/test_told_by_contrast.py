@@ -90,3 +90,13 @@ def test_a_post_that_is_none_of_the_committee(post: str, asked: bool, tmp_path: 
 
 def test_the_larger_pile_is_not_the_one_set_aside(tmp_path: Path) -> None:
     assert "T877" not in tally("count", two_sheets(tmp_path, "Sheet1", "有效票")).err
+
+
+@pytest.mark.parametrize(
+    ("file", "sheet", "asked"),
+    [("县委批复.xlsx", "党委委员", True), ("U盘/candidates.xlsx", "党委委员", True), ("代表名单.xlsx", "代表", False)],
+)
+def test_a_shorter_list_under_another_name(file: str, sheet: str, asked: bool, tmp_path: Path) -> None:
+    (a_folder(tmp_path, names=PEOPLE, seats=7) / "U盘").mkdir()
+    a_workbook(tmp_path / file, {sheet: [("姓名",), *zip(PEOPLE[:8])]})
+    assert (file in tally("verify-margin", cwd=tmp_path).err) == asked

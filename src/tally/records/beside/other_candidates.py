@@ -24,6 +24,7 @@ from tally.rules.rulebook import rule_book
 from tally.sheets.workbook import open_workbook
 
 A_LIST = regex(r"(?i)(?!.*(初步|预备|推荐|预选|旧)).*(候选人|candidate).*\.(xlsx?|et|ods|csv)")
+_ANY_LIST = regex(r"(?i)(?!.*(初步|预备|推荐|预选|旧|当选)).*(名单|批复|人选).*\.(xlsx?|et|ods|csv)")
 OF_OTHERS = regex("上一?届|[现连留]任|主席团|简[历介]")  # lists on which most candidates stand anyway
 _EARLIER = regex("初步|预备|推荐|预选|[旧原]|前[)）]?$")
 _FINAL = regex("定稿|终稿|最[终新]|正式|(调整|修改|批复)后")
@@ -93,15 +94,31 @@ def _other_lists(election: Election) -> Iterator[tuple[str, set[str]]]:
     own = {election.folder / file.path for file in election.inputs if file.role == "candidates"}
     others = sorted(path for path in election.folder.glob("[!~.]*") if A_LIST.fullmatch(path.name))
     read = {contest.office for contest in election.contests}
-    for path in sorted({*own, *others[:_FILES]}):
+    perhaps = {*_perhaps_lists(election.folder)[:_FILES]} - own - {*others}
+    for path in sorted({*own, *others[:_FILES], *perhaps}):
         with suppress(Problems, OSError):
             if path.stat().st_size > _SMALL:
                 continue
-            book = open_workbook(path, path.name)
+            shown = path.relative_to(election.folder).as_posix() if path in perhaps else path.name
+            book = open_workbook(path, shown)
             for sheet in book.sheet_names[:_FILES]:
                 if not (OF_OTHERS.search(sheet) or _EARLIER.search(sheet) or (path in own and sheet in read)):
-                    texts = (text for row in book.table(sheet).rows for text in row if len(text) <= _NAME)
-                    yield place(path.name, sheet), {*map(name_key, texts)}
+                    rows = book.table(sheet).rows
+                    if path not in perhaps or _is_of_candidates(sheet, rows, read):
+                        texts = (text for row in rows for text in row if len(text) <= _NAME)
+                        yield place(shown, sheet), {*map(name_key, texts)}
+
+
+def _perhaps_lists(folder: Path) -> list[Path]:
+    """Return the files that may list anybody, and those of candidates in a folder below that is no election's."""
+    below = (path for path in folder.glob("[!~.]*/[!~.]*") if A_LIST.fullmatch(path.name) and path.parent.name != "out")
+    named = (path for path in folder.glob("[!~.]*") if _ANY_LIST.fullmatch(path.name))
+    return sorted((*named, *(path for path in below if not path.with_name(FILE).exists())))
+
+
+def _is_of_candidates(sheet: str, rows: Sequence[Sequence[str]], offices: Collection[str]) -> bool:
+    title = "".join(rows[0]) if rows else ""
+    return (sheet in offices or "候选人" in sheet + title) and not _EARLIER.search(title)
 
 
 def short_lines(path: Path) -> list[str]:

@@ -70,3 +70,31 @@ def test_rulings_in_a_copy_of_one_teams_file(ruled: bool, tmp_path: Path) -> Non
     a_workbook(tmp_path / "二组.xlsx", {"党委委员": [head, *rows[25:]]})
     a_workbook(tmp_path / "罗主任.xlsx", {"党委委员": [head, *rows[25:]], "裁定": rulings[: 1 + ruled]})
     assert ("T511" in tally("count", "一组.xlsx", "二组.xlsx", cwd=tmp_path).err) == ruled
+
+
+@pytest.mark.parametrize(("sizes", "asked"), [((3, 14, 2), True), ((47, 42), False)])
+def test_smaller_heaps_of_one_number_are_other_ballots(sizes: tuple[int, ...], asked: bool, tmp_path: Path) -> None:
+    kinds = ("○○○○○○○××", "○○○○○○×○×", "○○○○○×○○×")
+    for name, own in {"ballots": (47, 42, 11), "分会场": sizes}.items():
+        rows = ballot_rows([(*marks, str(size)) for marks, size in zip(kinds, own, strict=False)], (*HEAD, "张数"))
+        a_workbook(tmp_path / f"{name}.xlsx", {"党委委员": rows})
+    assert ("分会场" in tally("count", "ballots.xlsx", "--seats", "7", cwd=tmp_path).err) == asked
+
+
+def test_three_usual_ballots_without_numbers_stand_in_any_box(tmp_path: Path) -> None:
+    usual = "○○○○○○×○×"
+    for name, ballots in {"ballots": [*a_team(0), *[usual] * 3, *a_team(1)], "流动票箱": [usual] * 3}.items():
+        a_workbook(tmp_path / f"{name}.xlsx", {"党委委员": [PEOPLE, *map(tuple, ballots)]})
+    assert "流动票箱" in tally("count", "ballots.xlsx", "--seats", "7", cwd=tmp_path).err
+
+
+@pytest.mark.parametrize("copied", [False, True])
+def test_a_line_of_a_tally_sheet_copied_from_the_next(copied: bool, tmp_path: Path) -> None:
+    first = (22, 24, 23, 25, 20, 21, 12, 8 if copied else 20, 8)
+    teams = [first, (21, 25, 24, 24, 21, 22, 16, 12, 10), (23, 24, 22, 25, 19, 21, 15, 14, 12)]
+    head = [("领回", 25), ("有效", 25), ("无效", 0), ("姓名", "赞成", "不赞成", "弃权")]
+    lines = ([(who, got, 25 - got, 0) for who, got in zip(PEOPLE, votes, strict=True)] for votes in teams)
+    sheets = {f"{nth}组": [*head, *own] for nth, own in enumerate(lines, 1)}
+    a_workbook(a_folder(tmp_path, names=PEOPLE, seats=7, present=75) / "ballots.xlsx", sheets)
+    said = tally("count", "ballots.xlsx", cwd=tmp_path).err
+    assert ("已写入" in said, "抄串了行" in said) == (True, copied), said

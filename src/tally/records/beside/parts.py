@@ -80,17 +80,25 @@ def is_among(pile: PileCount, counted: Sequence[PileCount]) -> bool:
     batches = [other.batch for other in counted if isinstance(other.batch, Batch)]
     if not isinstance(pile.batch, Batch) or not batches:
         return bool(batches) or len(counted) == 1
-    each = [{*zip(batch.numbers or (), _ballots(batch), strict=False)} for batch in batches]
+    each = [*map(_numbered, batches)]
     numbered = set().union(*each)
     own, numbers = _ballots(pile.batch), pile.batch.numbers or ("1",)
     # Where teams number alike, another team's seventh ballot does not vouch for this one's.
-    apart = len({number for number, _ in numbered}) < sum(map(len, each)) and len({*numbers}) == len(numbers)
+    apart = len({number for number, *_ in numbered}) < sum(map(len, each)) and len({*numbers}) == len(numbers)
     homes = (each if apart else [numbered]) if pile.batch.numbers else []
-    if any(home.issuperset(zip(numbers, own, strict=True)) for home in homes):
+    if any(home >= _numbered(pile.batch) for home in homes):
         return True
-    renumbered = not numbered or len(own) >= (_A_PILE if "1" in numbers else TELLING)
+    from_one = "1" in numbers or not numbered
+    renumbered = len(own) >= (_A_PILE if from_one else TELLING)
     holding = (ballots for ballots in map(_ballots, batches) if b"|".join(own) in b"|".join(ballots))
-    return any(renumbered or ("1" in numbers and _is_rare(own, ballots)) for ballots in holding)
+    return any(renumbered or (from_one and _is_rare(own, ballots)) for ballots in holding)
+
+
+def _numbered(batch: Batch) -> set[tuple[str, int, bytes]]:
+    """Return each ballot with its 票号 and the 张数 of its row: a smaller heap of that number is another heap."""
+    rows = range(batch.ballots) if batch.rows is None else batch.rows.tolist()
+    sizes = Counter(() if batch.nth is None else rows)
+    return {*zip(batch.numbers or (), (sizes[row] or 1 for row in rows), _ballots(batch), strict=False)}
 
 
 def is_a_version(pile: PileCount, own: PileCount) -> bool:

@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from functools import partial, reduce
-from itertools import chain, groupby, islice
+from itertools import chain, groupby, islice, pairwise
 from math import comb, isqrt
 from operator import add
 
@@ -73,7 +73,8 @@ def too_few_approvals(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Pro
     for result in canvass.results:
         if (whole := result.count) and whole.ballots <= _MOST:
             for pile in (pile for pile in result.piles if not is_told(pile, canvass, said)):
-                yield from islice(chain(_undervotes(result, whole, pile), _line_reversed(result, whole, pile)), 1)
+                asked = (ask(result, whole, pile) for ask in (_undervotes, _line_reversed, _line_of_a_neighbour))
+                yield from islice(chain.from_iterable(asked), 1)
 
 
 def _approvals(
@@ -224,6 +225,24 @@ def _line_reversed(result: ContestResult, whole: Count, pile: Pile) -> Iterator[
                 unused=unused,
                 name=result.contest.candidates[at].name,
                 more=more,
+                names=names,
+            )
+            yield warning("T880", pile.name, found, say("对照签了字的计票单，改正抄错的数"))
+
+
+def _line_of_a_neighbour(result: ContestResult, whole: Count, pile: Pile) -> Iterator[Problem]:
+    """Ask where one tally sheet alone adds up to less than the full, and has the same figures in two lines running."""
+    unused, lines = _unused(result, pile.count), pile.count.candidates
+    if pile.seen or not result.piles[1:] or not _A_PILE < unused == _unused(result, whole):
+        return
+    order = sorted(range(len(lines)), key=lambda at: pile.columns[at] if pile.columns else at)
+    for pair in (pair for pair in pairwise(order) if lines[pair[0]] == lines[pair[1]]):
+        gains = Counter[int | str]({at: unused for at in pair if lines[at].oppose >= unused})
+        if names := decided_by(result, votes_of(whole), gains, singly=True):
+            found = say(
+                "只有这一摞的赞成票比选满少{unused}票，{people}的数又完全相同：可能抄串了行；这关系到{names}是否当选",
+                unused=unused,
+                people=tuple(result.contest.candidates[at].name for at in pair),
                 names=names,
             )
             yield warning("T880", pile.name, found, say("对照签了字的计票单，改正抄错的数"))

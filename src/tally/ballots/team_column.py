@@ -12,6 +12,7 @@ from tally.ballots.ballot_columns import NUMBER_HEADING
 from tally.ballots.headings import folded
 from tally.ballots.other_team import WITHIN, team_called, teams_named
 from tally.ballots.traces.filled_down import MOST
+from tally.ballots.traces.number_order import number_order
 from tally.domain.ballot import Batch
 from tally.domain.regex import regex
 from tally.sheets.grid import Grid
@@ -58,8 +59,8 @@ def stretches_of(batch: Batch) -> tuple[str, ...]:
         return ()
     if not 2 * _A_TEAM <= batch.ballots <= MOST:
         return ()
-    numbers = batch.numbers or [""] * batch.ballots
-    by_number = [at for at in range(1, batch.ballots) if _begins_anew(numbers[at - 1], numbers[at])]
+    numbers = batch.numbers if batch.numbers and number_order(batch) is None else ()  # else sorted by their marks
+    by_number = [at for at, pair in enumerate(pairwise(numbers), 1) if _begins_anew(*pair)]
     by_row = (np.flatnonzero(np.diff(batch.lines_of(NUMBER_HEADING)) > 1) + 1).tolist()
     for cuts in (by_number, by_row):
         bounds = [*pairwise([0, *cuts, batch.ballots])]

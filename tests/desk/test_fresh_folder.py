@@ -22,6 +22,7 @@ def test_a_congress_from_nothing(page: Any, start: Callable[..., Started], tmp_p
     page.get_by_role("button", name="新建").click()
 
     page.get_by_role("heading", name="候选人").wait_for()
+    page.wait_for_load_state()  # until its script has come, Enter sends the form
     for contest, names in enumerate((COMMITTEE, DISCIPLINE)):
         page.locator(f"[name='{contest}.0.0']").click()
         for name in names:  # as in a spreadsheet

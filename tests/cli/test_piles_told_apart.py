@@ -1,15 +1,19 @@
-"""Teams that only their numbers or borders tell apart are held against each other as those with files are."""
+"""Piles are told apart by what they hold: teams without a name, files that only seem counted, senders spelt twice."""
 
 from __future__ import annotations
 
+from dataclasses import replace
 from pathlib import Path
 from random import Random
 
+import numpy as np
 import pytest
 
 from building import NAMES, a_folder, a_workbook, ballot_rows
 from cli.test_sorted_in_the_middle import PEOPLE
 from running import tally
+from tally.ballots.team_column import stretches_of
+from trust.copied_piles import a_batch
 
 HEAD = ("票号", *PEOPLE)
 EACH_FROM_ONE = '[input]\nnumbering = "per-file"\n'
@@ -98,3 +102,10 @@ def test_a_line_of_a_tally_sheet_copied_from_the_next(copied: bool, tmp_path: Pa
     a_workbook(a_folder(tmp_path, names=PEOPLE, seats=7, present=75) / "ballots.xlsx", sheets)
     said = tally("count", "ballots.xlsx", cwd=tmp_path).err
     assert ("已写入" in said, "抄串了行" in said) == (True, copied), said
+
+
+@pytest.mark.parametrize(("last", "stretches"), [(8, {"第1—12张", "第13—20张"}), (7, set())])
+def test_eight_ballots_may_be_a_team(last: int, stretches: set[str]) -> None:
+    numbers = (*(f"A{at}" for at in range(1, 13)), *(f"B{at}" for at in range(1, last + 1)))
+    batch = a_batch("committee", np.ones((3, len(numbers)), dtype=np.uint8))
+    assert {*stretches_of(replace(batch, numbers=numbers, rows=np.arange(len(numbers))))} == stretches

@@ -24,7 +24,7 @@ from tally.domain.regex import regex
 from tally.domain.text_width import quoted
 from tally.names.normalise import normalise
 from tally.names.titles import is_likely_name
-from tally.sheets.annotations import NO_MORE, is_day, is_remark, is_result, is_total, signs_off
+from tally.sheets.annotations import NO_MORE, is_day, is_foot_line, is_remark, is_result, is_total
 from tally.sheets.grid import Grid
 
 Rows = npt.NDArray[np.int64]
@@ -187,11 +187,15 @@ def is_mark(text: str) -> bool:
 
 
 def _between(grid: Grid, rows: Rows, number: int | None) -> list[int]:
-    """Return the rows whose 票号 is a remark."""
+    """Return the rows whose 票号 is a remark, or the foot of a page."""
     if number is None:
         return []
-    between: list[int] = np.flatnonzero(grid.told(is_remark)[grid.codes[number, rows]]).tolist()
+    between: list[int] = np.flatnonzero(grid.told(_is_no_number)[grid.codes[number, rows]]).tolist()
     return between
+
+
+def _is_no_number(text: str) -> bool:
+    return is_remark(text) or (not text.isascii() and is_foot_line(text))
 
 
 @lru_cache(maxsize=4096)
@@ -272,7 +276,7 @@ def _is_remark(grid: Grid, row: int, marks: Collection[int]) -> bool:
     texts = [text for text in grid.row_texts(row) if text.strip()]
     if ("月" in texts and is_day("".join(texts))) or (len(texts) > 2 and NO_MORE.fullmatch("".join(texts))):
         return True  # written across the cells
-    if len(texts) == 1 and signs_off(texts[0]):
+    if len(texts) == 1 and is_foot_line(texts[0]):
         return True
     texts = [text for text in texts if text.strip() != "张"] if texts[2:3] == ["张"] else texts
     if texts and not len(texts) % 2 and all(map(is_labelled, texts[::2], texts[1::2])):

@@ -28,6 +28,7 @@ WORK = (
     "制表|填表|填报|填写|录入|复核|核对|校对|审核|审定|审签|总计票|计票|总监票|监票|唱票|记票|经办|统计|登记|汇总"
     "|负责|联系|联络|报送|呈报|签发|承办|上报|审批|经手|见证|证明|接收|移交|保管|拟稿|起草"
 )
+OTHER_WORK = "记录|[批核]准|主持|审[阅查议]|编制|制单|整理|打印|核[定实验]|检查|[抄誊]写|签[收署]|申报|报告"
 _LABEL = "注|备注|附注|附|说明|单位|日期|时间|地点|电话|签名|签字|签章|盖章|公章|note|date|signature|signed"
 _REMARK = regex(
     rf"({WORK}|{_LABEL})[^:]{{0,6}}:|({WORK})(人|员|者)|({WORK}|{_LABEL})$"
@@ -36,7 +37,7 @@ _REMARK = regex(
     rf"|(本页|本表|全部)?共{_NUMBER}[张票页行]|第{_NUMBER}页|page\d|[-—–]\d{{1,3}}[-—–]$"
     r"|\W*(此页|本页|本表)?(以下|下面|下方|其余|余下|此行)均?为?(空[白格栏行]?|留[空白]|无正文|无内容|无)\W*$"
     r"|\W*(此页|本页)(空白|无正文)\W*$|"
-    r"(记录|[批核]准|主持|审[阅查议]|编制|制单|整理|打印|核[定实验]|检查|[抄誊]写|签[收署]|申报|报告)[人员]:?$"
+    rf"({OTHER_WORK})[人员](:\w{{0,12}})?$"
     rf"|\((单位|加盖)?({_LABEL})\)$|联系(电话|方式)|平均年龄"
     rf"|(以上|上述)?(数据|内容|情况|录入)?[经已]?(({WORK})(无误|一致|完毕)|真实准确|准确无误|属实)。?$|.{{0,12}}(秘书处|办公室)制$"
     r"|(\d\d)?_*年_*月_*日$|(另选他?人:?(无|没有)|(无|没有)(另选他?人|废票|无效票))。?$"
@@ -51,6 +52,7 @@ _REMARK = regex(
 )
 _RESULT = regex(
     r"((总|得票|票数)?(名次|排[名序])|(得票|赞成|同意)率|是否(当选|过半数?|一致|相符)|过半数?|当选(情况|与否)?|(选举)?结果"
+    r"|平均[值数分]?|均值|最[大小]值"
     r"|(过?半数|过半|当选)(线|标准)|(过半数?|当选|所需)(所需|最低)?票数|半数):?"
 )
 _DAY = regex(rf"(?:{_NUMBER}年)?{_NUMBER}月{_NUMBER}日|20\d\d([./-])\d{{1,2}}\1\d{{1,2}}")
@@ -69,12 +71,12 @@ _SIGNED_OFF = regex(  # 落款: who has made a list, and in which month
     r"|(中共|中国共产党)?\w{1,12}([乡镇]|街道)(党工?委|委员会))?"
     rf"({_NUMBER}年{_NUMBER}月({_NUMBER}日)?)?"
 )
+_WHO = r"[^\s\d]{2,12}"  # 61 复核 may be a ballot
 _MADE_BY = regex(  # only the space, or the length, tells it from a name
-    rf"\S{{2,12}}\s+(制|制表|填表|录入|整理|记录|核对|复核|审核)|({WORK}|整理|记录)\s+\S{{2,12}}|\S{{2,4}}\s*代[填录签]"
+    rf"{_WHO}\s+(制|制表|填表|录入|整理|记录|核对|复核|审核)|({WORK}|{OTHER_WORK})\s+{_WHO}|[^\s\d]{{2,4}}\s*代[填录签]"
 )
-_MAKER = regex(r"[^\W\d]{2,4}\s+(制|制表|填表)|(制表|填表)\s+[^\W\d]{2,4}")  # 61 复核 may be a ballot
 _AT_THE_FOOT = regex(
-    r"\W*(平均[值数分]?|均值|最[大小]值|得票数?|票数|[应实]到(人数|代表)?|全([镇乡场]|街道)"
+    rf"\W*({OTHER_WORK}|平均[值数分]?|均值|最[大小]值|得票数?|票数|[应实]到(人数|代表)?|全([镇乡场]|街道)"
     rf"|[后另]附|(上接|下转|下接)(第{_NUMBER}页)?|(未完\W?)?待续|详?见(附[表件页]|背面|[上下][页表]))\W*"
 )
 # Of totals and signatures only. A note (註、說明) stays refused: nothing would understand what it says.
@@ -158,25 +160,22 @@ def annotates(text: str) -> bool:
     >>> annotates("柳青青 制"), annotates("王 小 制")
     (True, False)
     """
+    return is_remark(text) or is_title(text) or is_foot_line(text)
+
+
+def is_foot_line(text: str) -> bool:
+    """Whether a text that has a row to itself closes a table or a page of it: who made it, when, how many it lists.
+
+    >>> [is_foot_line(text) for text in ("大会秘书处", "审核 柳青青", "候选人总数", "下转第2页", "纪委委员", "61 复核")]
+    [True, True, True, True, False, False]
+    """
     return (
         says_how_many(text)
-        or is_remark(text)
-        or is_title(text)
         or is_day(text)
-        or signs_off(text)
+        or (2 < len(text.strip()) <= LONGEST and bool(_SIGNED_OFF.fullmatch(_plain(text))))
         or bool(_MADE_BY.fullmatch(text.strip()))
         or bool(len(text) <= LONGEST and _AT_THE_FOOT.fullmatch(_plain(text)))
     )
-
-
-def signs_off(text: str) -> bool:
-    """Whether a text says who has made a table, or in which month (落款).
-
-    >>> [signs_off(text) for text in ("大会秘书处", "中共柳溪镇委员会", "制表 柳青青", "纪委委员", "61 复核")]
-    [True, True, True, False, False]
-    """
-    short = 2 < len(text.strip()) <= LONGEST
-    return short and bool(_SIGNED_OFF.fullmatch(_plain(text)) or _MAKER.fullmatch(text.strip()))
 
 
 def is_day(text: str) -> bool:

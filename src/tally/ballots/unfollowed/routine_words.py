@@ -11,7 +11,7 @@ from unicodedata import normalize
 
 from tally.domain.election import Election
 from tally.names.titles import is_likely_name
-from tally.sheets.annotations import WORK
+from tally.sheets.annotations import OTHER_WORK, WORK
 
 ON_THE_FORM = "每得一票画一笔，五笔一个“正”字；部分无效指该栏无法辨认。一名候选人四项相加应等于有效票数。"  # KIT
 HELP = (  # on the cover of the entry workbook
@@ -25,7 +25,7 @@ HELP = (  # on the cover of the entry workbook
 VERDICTS = ("待填收回", "录入与收回不符", "待填有效、无效", "有效＋无效≠收回", "收回多于实到")  # of its formula
 # Compiled when first needed: most sheets have no note.
 _UNIT = r"^[^没未不了错漏]{0,24}(镇|乡|街道|[县市区]委?|村|支部|代表团|大会|礼堂|会议室)"
-_WORK = f"{WORK}|录|记录|主持"
+_WORK = f"{WORK}|{OTHER_WORK}|录"
 _WHO = rf"由?([^\W\d号由]{{2,3}})(?={_WORK})|(?:{_WORK})[人员](\w{{2,3}})$"
 _SIGNED = (
     rf"((?:{_WORK})[人员]|[制填]表|(?:录入|复核)(?=:\s*[老小]))(\(?签[字名]\)?)?:\s*\w{{2,3}}(、\w{{2,3}})*\b"
@@ -52,7 +52,7 @@ _WORDS = (
     "可以进行 有选举权 实到会 女代表 女性 实际 达到 收到 相等 方可 始得 最低 所需 项目 基本 "
     "原票 如下 多少 校验 正确 决议 顺序 数值 电脑 指导 监督 风气 执行主席 过程 全程 当场 封存 "
     "属实 完毕 组织部 秘书处 上报 留存 选填 必填 原因 注明 写明 如有 名次 排名 是否 超过 过半 半数 相符 主持 主席团 "
-    "承前页 承上页 过次页 过下页 结转 得赞成票 "
+    "承前页 承上页 过次页 过下页 结转 得赞成票 主要 分管 平均值 平均 最大值 最小值 "
     "行标签 列标签 计数项 求和项 true false "
     "ballots ballot sheet page of total date signature signed entry election committee approve oppose abstain note"
 )

@@ -41,11 +41,12 @@ COVER = "封面"  # the first sheet of an entry workbook: the figures of the cou
 COUNTING = frozenset({"序号", "id", "no", "no.", "选票", "票型", "票序", "票次", "顺序号", "流水号"})
 NEVER_READ = frozenset({"行", "已选", "提示"})
 HINTS = ("缺票号", "票号重复", "超选", "空白票请在备注写明")  # what the entry workbook works out under 提示
+FILE_OF_ORIGIN = ("source.name", "源.名称", "来源文件", "文件名", "文件名称")  # added by programs that join files
 # What a counting table writes down for itself beside the ballots.
 BOOKKEEPING = frozenset(
     {"录入人", "录入员", "录入时间", "录入日期", "复核人", "复核员", "核对人", "校对人", "时间", "日期", "组别", "小组"}
     | {"计票组", "票箱", "箱号", "票箱号", "页码", "页", "代表团", "选区", "批次", "批号", "扫描时间"}
-    | {"监票人", "监票员", "计票人", "计票员", "唱票人", "审核人"}
+    | {"监票人", "监票员", "计票人", "计票员", "唱票人", "审核人", *FILE_OF_ORIGIN}
 )
 # Verdicts on each ballot, by what a tick under them means: see `checked_columns`.
 CHECKED = frozenset(

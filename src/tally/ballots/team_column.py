@@ -9,7 +9,7 @@ from string import digits
 import numpy as np
 
 from tally.ballots.ballot_columns import NUMBER_HEADING
-from tally.ballots.headings import folded
+from tally.ballots.headings import FILE_OF_ORIGIN, folded
 from tally.ballots.other_team import WITHIN, team_called, teams_named
 from tally.ballots.traces.filled_down import MOST
 from tally.ballots.traces.number_order import number_order
@@ -19,7 +19,7 @@ from tally.sheets.grid import Grid
 
 _CALLED = {"组别": "组", "小组": "组", "计票组": "组", "票箱": "箱", "箱号": "箱", "票箱号": "箱", "代表团": "团"}
 _CALLED |= dict.fromkeys(("组", "组号", "组名", "分组", "计票小组", "录入组"), "组")
-_CALLED |= dict.fromkeys(("录入人", "录入员", "计票人", "计票员", "计票点"), "")
+_CALLED |= dict.fromkeys(("录入人", "录入员", "计票人", "计票员", "计票点", *FILE_OF_ORIGIN), "")
 _BARE = regex(r"第?([\d一二三四五六七八九十]+|[A-H甲乙丙丁戊己庚辛])号?")
 TEAMS_IN_ALL = regex(r"[共分][为成]?\s*(\w{1,2}?)\s*个?小?组")
 _A_TEAM = 8  # ballots, at least

@@ -49,3 +49,28 @@ def test_somebody_tied_who_has_withdrawn(more: str, said: bool, tmp_path: Path) 
     a_workbook(tmp_path / "ballots.xlsx", {"党委委员": rows})
     run = tally("count", "ballots.xlsx", cwd=tmp_path)
     assert (run.status, "丁四已经退出，却" in run.err) == (3, said)
+
+
+@pytest.mark.parametrize(
+    ("awards", "said"),
+    [
+        ("2026年3月因违反工作纪律，受到留党察看一年处分", True),
+        ("留党查看", True),
+        ("2015年留党察看一年，2016年恢复党员权利", False),
+        ("2019年受警告处分", False),
+        ("未受过留党察看以上处分", False),
+    ],
+)
+def test_a_bar_among_awards_and_punishments(awards: str, said: bool, tmp_path: Path) -> None:
+    rows = [("姓名", "奖惩"), (NAMES[0], awards), *((name, "无") for name in NAMES[1:])]
+    a_workbook(a_folder(tmp_path) / "candidates.xlsx", {"党委委员": rows})
+    shown = tally("verify-margin", cwd=tmp_path).err
+    assert ("T279" in shown, "工作纪律" in shown) == (said, False)
+
+
+@pytest.mark.parametrize(
+    ("names", "said"),
+    [(("张三", *NAMES[:3]), True), (("张三丰", *NAMES[:3]), False), (("张三", "李四", "王五", "赵六"), False)],
+)
+def test_an_example_left_in_the_form(names: tuple[str, ...], said: bool, tmp_path: Path) -> None:
+    assert ("T278" in tally("verify-margin", cwd=a_folder(tmp_path, names=names)).err) is said

@@ -14,7 +14,7 @@ from itertools import accumulate
 from tally.domain.legend import DITTO
 from tally.domain.people import Candidate
 from tally.domain.regex import regex
-from tally.folder.bars import surely_bars
+from tally.folder.bars import SURE, bar, surely_bars
 from tally.folder.columns import Row
 from tally.folder.side_notes import side_notes
 from tally.names.brackets import describes
@@ -28,11 +28,11 @@ _LEAVES = regex(
 _STRUCK_OFF = regex(
     "取消.{0,3}(候选人|参选|提名)资格|不再?(作为|列为|列入)(正式)?候选人|撤回提名|(不再?参加|退出)[本这]次(换届)?选举"
 )  # under any heading
-_MAY_NOT = regex("得票无效|不再?参(选|加选举)|预备党员|留党察看|[无没]有?被选举权")
+_MAY_NOT = regex("得票无效|不再?参(选|加选举)|预备党员|留党[察查]看|[无没]有?被选举权")
 _DENIES = regex(
     "^[否×✕✗✘╳xX?？]$|[改转][为作].{0,8}候选|取消|票无效|不[再参作列予能宜符选当是合同通]|未[通获]|无法|[撤删]|辞去|离任|暂缓|[替换拿]下|立案|了$"
     "|(?<![上往历一]届)预选中?(落选|未当选)|^党外|^候补(委员)?$|^原候选人$|被差|差额?[掉下]|淘汰|非(正式)?候选|死亡|列席|备用|[替递]补|(候补|后备)人选|(权|资格|正式.{0,2}|转正)：[无没否×0]"
-    "|预备(党员|期)|非.{0,2}党员|[无没].{0,4}(权|资格)|调[离往走出]|调[任至到][县市区省](?!.*(现职|现任.{0,4}[镇乡村]|调回))|已调(?![研解])|转[出往]|免[去职]|停[职止]|留置|逮捕|不提名|察看|开除|接受.{0,4}[审调]查"
+    "|预备(党员|期)|非.{0,2}党员|[无没].{0,4}(权|资格)|调[离往走出]|调[任至到][县市区省](?!.*(现职|现任.{0,4}[镇乡村]|调回))|已调(?![研解])|转[出往]|免[去职]|停[职止]|留置|逮捕|不提名|察看|留党查看|开除|接受.{0,4}[审调]查"
 )
 _GONE = regex(  # behind a post, or in its place
     "([(（][^)）]{0,8}|^(?=已))(已被?[免撤停]职|已故|调离|已调(?![研解])|不再?参[加选]|立案|留置)|^(留置中?|预备党员)$|被(留置|逮捕)|开除党籍"
@@ -190,6 +190,7 @@ def doubting_notes(table: Table, rows: Sequence[Row], candidates: Sequence[Candi
         remarks += [who.post] if _DENIES.search(who.post) else []
         elsewhere = who.post if for_the_body and not _OF_A_MEMBER.fullmatch(who.post) else ""
         remarks += (text for text in own if len(text) <= 2 * _LONGEST and _GONE.search(text))
+        remarks += _on_probation(who.introduction.get("awards", ""))
         others = [who.distinction, who.post, *(text for text in unread.values() if len(text) <= _LONGEST)]
         others += (heading for at, heading in leaving.items() if _affirms(unread.get(at, "")))
         others += (text for text in own if re.fullmatch("已?退[出选]", text.strip()))
@@ -219,6 +220,16 @@ def called_written_in(table: Table, candidates: Sequence[Candidate]) -> list[Can
     )
     keys = {normalise(text).key for row in rows for text in row if len(text) <= _LONGEST}
     return [who for who in candidates if who.key in keys]
+
+
+def _on_probation(awards: str) -> list[str]:
+    """Return the bar, and no other word, of what a list says under 奖惩, unless it is said to be over.
+
+    >>> [*map(_on_probation, ("受留党查看一年处分", "2015年留党察看，2016年恢复党员权利", "从未受过留党察看处分"))]
+    [['留党查看'], [], []]
+    """
+    words = "" if re.search("恢复|解除|期满|撤销处分", awards) else bar(awards)
+    return [words] if SURE.fullmatch(words) else []
 
 
 def _affirms(text: str) -> bool:

@@ -19,7 +19,7 @@ from tally.domain.regex import regex
 from tally.folder.both_lists import A_SHEET_EACH, ticked_for_the_other
 from tally.folder.candidate_notes import doubting_notes, put_out_of_use
 from tally.folder.columns import Column, Row
-from tally.folder.odd_rows import after_the_end, headed_again, listed_twice, odd_rows, spelt_twice
+from tally.folder.odd_rows import after_the_end, headed_again, listed_twice, odd_rows, specimens, spelt_twice
 from tally.folder.people import read_people
 from tally.folder.serial_numbers import out_of_line, struck_numbers
 from tally.names.misnomers import misnomers
@@ -119,7 +119,8 @@ def read_candidates(table: Table, leaders: Sequence[str] = (), kind: Kind = Kind
     said = {cell[0] for one in problems if one.severity is not Severity.INFO and (cell := addressed(one.place))}
     problems += (*out_of_line(table, rows, said), *struck_numbers(table, rows, said))
     problems += [*listed_twice(table, rows)] or spelt_twice(table, rows)
-    problems += odd_rows(table, [row for row in rows if row.number not in said])
+    unsaid = [row for row in rows if row.number not in said]
+    problems += [*odd_rows(table, unsaid)] or specimens(table, unsaid)
     problems += () if said else [*headed_again(table, rows)] or after_the_end(table, rows)
     posts = tuple(post for post in leaders if not any(holds_office(one.post, post, kind) for one in candidates))
     if candidates and posts:

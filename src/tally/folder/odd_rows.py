@@ -20,6 +20,7 @@ _A_PAGE = 16  # people
 _OF_A_COMMITTEE = 40  # people; among the hundreds of a list of delegates some are called alike
 _PARTICULARS = ("gender", "born", "position", "distinction")
 _IDENTITY = regex(r"[1-9]\d{5}(19|20)\d{9}[\dXx]")
+_OF_EXAMPLES = ("张三", "李四", "王五")
 _NO_PERSON_S = {
     "gender": regex(r"\d{5}|男\W女|[Xx×＊*]{2}"),
     "ethnic_group": regex(r"\d{5}|[Xx×＊*某]+族|[Xx×＊*]{2}"),
@@ -83,6 +84,16 @@ def spelt_twice(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
             )
             remedy = say("是同一个人的，删去一行；是两个人的，各写上出生年月或单位及职务")
             yield warning("T281", table.place(row.number, row.columns["name"]), found, remedy)
+
+
+def specimens(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
+    """Warn of one or two names that blank forms use as examples, among many that are not (T278)."""
+    left = [row for row in rows if name_key(row["name"]) in _OF_EXAMPLES]
+    for row in left if len(left) <= 2 and len(rows) - len(left) >= FULL_ROWS else ():
+        found = say("“{name}”像是空表里留下的样例，已算作一名候选人", name=row["name"])
+        yield warning(
+            "T278", table.place(row.number, row.columns["name"]), found, say("不是人的，删去；是姓名的，不用改")
+        )
 
 
 def odd_rows(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:

@@ -6,7 +6,7 @@ Such a file is no team's that was forgotten. But whoever corrects a copy and cou
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from filecmp import cmp
@@ -86,19 +86,19 @@ def _is_backup(folder: Path, other: str, given: Mapping[str, str]) -> bool:
     return False
 
 
-def later_versions(folder: Path, files: Sequence[str]) -> list[Problem]:
-    """Say which files seem to be later versions of those counted, and differ from them (T873)."""
+def later_versions(folder: Path, files: Sequence[str], lists: Collection[str] = ()) -> list[Problem]:
+    """Say which files seem to be later versions of those read, and differ from them (T873); `lists` hold no ballots."""
     given = {called(file): file for file in files}
-    return _said(given, sorted({*_saved_elsewhere(folder, given)} - {*files}))
+    return _said(given, sorted({*_saved_elsewhere(folder, given)} - {*files}), lists)
 
 
-def _said(given: Mapping[str, str], beside: Sequence[str]) -> list[Problem]:
+def _said(given: Mapping[str, str], beside: Sequence[str], lists: Collection[str] = ()) -> list[Problem]:
     return [
         warning(
             "T873",
             counted,
             say("读的是这一份；旁边还有 {other}，像是它的另一稿", other=other)
-            if counted in _SETTINGS
+            if counted in _SETTINGS or counted in lists
             else say("计的是这一份；旁边还有 {other}，像是同一份录入表", other=other),
             say("核对哪一份是改好的；要计另一份的，重新计票"),
         )

@@ -51,7 +51,8 @@ def superseded(
     files = {file["path"]: file["sha256"] for file in entries}
     more = _holds_more(folder, {*inputs, *told})
     problems = other_versions(election, [*files]) if election and more else []
-    problems += [problem for problem in later_versions(folder, inputs) if problem not in problems] if more else ()
+    later = later_versions(folder, inputs, {*inputs} - {*files}) if more else ()
+    problems += [problem for problem in later if problem not in problems]
     named = [str(problem.found.values["other"]) for problem in problems]
     with suppress(Problems, OSError, KeyError, AttributeError, TypeError):  # no journal, or not as it was written
         lines = journal.read(folder / "out")

@@ -22,16 +22,16 @@ from tally.names.normalise import normalise
 from tally.sheets.table import Table
 
 _LEAVES = regex(
-    "退出(?!现役)|放弃|不再?(作为|列为|列入)(正式)?候选人|撤回提名|已调离|去世|病故"
+    "退出(?!现役)|放弃|不再?(作为|列为|列入)(正式)?(候选人|人选)|撤回提名|已调离|去世|病故"
     "|取消.{0,6}资格|资格已?被?取消|退选|不再?参加[本这]次(换届)?选举"
 )
 _STRUCK_OFF = regex(
-    "取消.{0,3}(候选人|参选|提名)资格|不再?(作为|列为|列入)(正式)?候选人|撤回提名|(不再?参加|退出)[本这]次(换届)?选举"
+    "取消.{0,3}(候选人|参选|提名)资格|不再?(作为|列为|列入)(正式)?(候选人|人选)|撤回提名|(不再?参加|退出)[本这]次(换届)?选举"
 )  # under any heading
 _MAY_NOT = regex("得票无效|不再?参(选|加选举)|预备党员|留党[察查]看|[无没]有?被选举权")
 _DENIES = regex(
-    "^[否×✕✗✘╳xX?？]$|[改转][为作].{0,8}候选|取消|票无效|不[再参作列予能宜符选当是合同通]|未[通获]|无法|[撤删]|辞去|离任|暂缓|[替换拿]下|立案|了$"
-    "|(?<![上往历一]届)预选中?(落选|未当选)|^党外|^候补(委员)?$|^原候选人$|被差|差额?[掉下]|淘汰|非(正式)?候选|死亡|列席|备用|[替递]补|(候补|后备)人选|(权|资格|正式.{0,2}|转正)：[无没否×0]"
+    "^[否×✕✗✘╳xX?？]$|[改转][为作].{0,8}候选|取消|票无效|不[再参作列予能宜符选当是合同通愿想]|未[通获]|无法|[撤删]|辞去|请辞|离任|暂缓|[替换拿]下|立案|了$"
+    "|(?<![上往历一]届)预选中?(落选|未当选)|^党外|^候补(委员)?$|^原候选人$|被差|差额?[掉下]|淘汰|非(正式)?候选|死亡|列席|备用|[替递]补|(候补|后备|备选)的?(候选人|人选)|(权|资格|正式.{0,2}|转正)：[无没否×0]"
     "|预备(党员|期)|非.{0,2}党员|[无没].{0,4}(权|资格)|调[离往走出]|调[任至到][县市区省](?!.*(现职|现任.{0,4}[镇乡村]|调回))|已调(?![研解])|转[出往]|免[去职]|停[职止]|留置|逮捕|不提名|察看|留党查看|开除|接受.{0,4}[审调]查"
 )
 _GONE = regex(  # behind a post, or in its place
@@ -43,7 +43,7 @@ _DESCRIBES = regex(
     r"|优秀|先进|模范|合格|通过|同意|正常|在[职编岗]|班子|[考审][察查核]|^[\W\d]*(无|是|参选)?$"
 )
 _NOT_HERE = regex(  # these hold the words of posts and units, and describe nobody
-    "[不未没]有?[经予被]?(批准|批复|同意|上会|提名|列入|转[入来]|到任|[在属归]于?[本我该])|^[已拟]?调[县市区省]|^[只仅](选|参[选加])"
+    "[不未没]有?[经予被]?(批准|批复|同意|上会|提名|列入|转[入来]|到任|[在属归]于?[本我该])|^[已拟]?调[县市区省]|^[只仅](选|参[选加]|作为|列[为入]|是)"
 )
 _ATTENDS = regex(
     r"已?([签报]?到会?|出席|参会|领票)|(因[病事公])?([请病事]假|缺席)|[初高]中|中专|小学|[农牧渔]民|工人|教师|医生"
@@ -74,7 +74,8 @@ _IN_PLACE_OF = regex(  # it is the other one who has left
 )
 _SIGNED = regex(r"(?!.?[选出]人)\w{2,3}人[:：]")
 _OF_A_MEMBER = regex(  # 拟任职务 that goes with a seat, or leaves it open
-    r"(?!.*(不进|不任|不再|退|免)).*(委员|常委|书记|[长席]|主任|差额|候选|人选|待定|[留连新]任|同上).*|[\W无同]*|[ -~]*"
+    r"(?!.*(不进|不任|不再|退|免)).*(委员|常委|书记|[长席]|主任(?!科员)|差额|候选|人选|待定|[留连新]任|同上).*"
+    r"|[\W无同]*|[ -~]*"
 )
 _MERGED = 50  # columns
 _LONGEST = 20  # characters; longer texts in columns of other names tell of a life
@@ -174,6 +175,7 @@ def doubting_notes(table: Table, rows: Sequence[Row], candidates: Sequence[Candi
     odd = dict((*_not_chosen(table, rows), *_odd_ones(table, rows, standing))) if rows else {}
     common = Counter(text.strip() for row in rows for text in {*table.rows[row.number]})
     for_the_body = 3 * sum("委员" in who.post or "书记" in who.post for who in candidates) >= 2 * len(candidates)
+    unseated = _without_a_seat(candidates)
     aside = [*side_notes(table, rows, denies)]
     replaced = [said[0] for text in common if (said := _IN_PLACE_OF.match(text)) and denies(said[0])]
     for row, who in zip(rows, candidates, strict=True):
@@ -188,7 +190,7 @@ def doubting_notes(table: Table, rows: Sequence[Row], candidates: Sequence[Candi
         moves = (f"{head}：{unread[at]}" for at, head in moving if _MOVES_OUT.fullmatch(unread.get(at, "")))
         remarks += (unread[at] for at, _ in standing if unread.get(at) in _IN_A_WORD)
         remarks += [who.post] if _DENIES.search(who.post) else []
-        elsewhere = who.post if for_the_body and not _OF_A_MEMBER.fullmatch(who.post) else ""
+        elsewhere = who.post if who in unseated or (for_the_body and not _OF_A_MEMBER.fullmatch(who.post)) else ""
         remarks += (text for text in own if len(text) <= 2 * _LONGEST and _GONE.search(text))
         remarks += _on_probation(who.introduction.get("awards", ""))
         others = [who.distinction, who.post, *(text for text in unread.values() if len(text) <= _LONGEST)]
@@ -222,6 +224,16 @@ def called_written_in(table: Table, candidates: Sequence[Candidate]) -> list[Can
     return [who for who in candidates if who.key in keys]
 
 
+def _without_a_seat(candidates: Sequence[Candidate]) -> list[Candidate]:
+    """Return the one or two who are proposed for an office alone (副镇长), in a list that names the seat for all
+    others, also beside their offices (党委委员、副镇长)."""
+    seated = [who.post for who in candidates if re.search("委员|书记|常委", who.post)]
+    others = [who for who in candidates if who.post not in seated]
+    spelt_out = any(re.search(r"委员\W+\w+[长席]", post) for post in seated)
+    few = len(others) <= min(2, len(candidates) // 3)
+    return [who for who in others if who.post.endswith(("长", "主席", "主任"))] if spelt_out and few else []
+
+
 def _on_probation(awards: str) -> list[str]:
     """Return the bar, and no other word, of what a list says under 奖惩, unless it is said to be over.
 
@@ -246,7 +258,7 @@ def _odd_ones(table: Table, rows: Sequence[Row], headings: Iterable[tuple[int, s
         if usual and len(rows) - times <= min(2, len(rows) // 3):
             odd = ((row, text) for row, text, kind in zip(rows, texts, kinds, strict=True) if kind != usual)
             for row, text in odd:
-                lacks = not any(map(str.isalnum, text)) and (text or usual != "0")
+                lacks = not any(map(str.isalnum, text)) and (text or usual != "0" or "票" in heading)
                 if lacks or puts_in_doubt(text) or (_PASSES.fullmatch(usual) and usual not in text):
                     yield row.number, f"{heading}：{text or '—'}"
 

@@ -24,7 +24,7 @@ _OF_EXAMPLES = ("张三", "李四", "王五")
 _NO_PERSON_S = {
     "gender": regex(r"\d{5}|男\W女|[Xx×＊*]{2}"),
     "ethnic_group": regex(r"\d{5}|[Xx×＊*某]+族|[Xx×＊*]{2}"),
-    "born": regex(r"[Xx×＊*Yy]{2}|^1[3-9]\d{9}$"),
+    "born": regex(r"[Xx×＊*Yy]{2}|^1[3-9]\d{9}$|^20[2-9]\d\D"),
     "position": regex(r"^([Xx×＊*]{2,3}|某某)[乡镇街村县区]"),
 }
 
@@ -97,7 +97,8 @@ def specimens(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
 
 
 def odd_rows(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
-    """Warn of one or two rows whose sex, people, birth or place is a blank to fill in or a telephone number (T278)."""
+    """Warn of one or two rows whose sex, people, birth or place is a blank to fill in, a telephone number or the day of
+    signing (T278)."""
     odd = {row.number: (row, key) for row in rows for key, unfit in _NO_PERSON_S.items() if unfit.search(row[key])}
     for row, key in odd.values() if len(odd) <= 2 and len(rows) - len(odd) >= FULL_ROWS else ():
         found = say("“{name}”这一行写着“{text}”，不像候选人的情况", name=quoted(row["name"]), text=quoted(row[key]))

@@ -25,7 +25,7 @@ from tally.domain.text_width import quoted
 from tally.names.normalise import normalise
 from tally.names.titles import is_likely_name
 from tally.sheets.annotations import NO_MORE, is_day, is_foot_line, is_remark, is_result, is_total
-from tally.sheets.grid import Grid
+from tally.sheets.grid import Flags, Grid
 
 Rows = npt.NDArray[np.int64]
 
@@ -69,6 +69,8 @@ def without_foot(grid: Grid, rows: Rows, number: int | None, marks: Collection[i
         said = totals[grid.codes[:, rows]]
         behind = max(marks, default=grid.columns) + 1  # there 3人 says how many one ballot chose
         said[behind:] &= ~grid.told(_SO_MANY.fullmatch)[grid.codes[behind:, rows]]
+        if marks and (remarked := np.asarray(said[behind:].any(axis=0))).any():  # 共计40张 beside a team's last ballot
+            said[behind:, remarked] &= ~_are_like_the_others(grid, rows, remarked, marks)
         labelled = said.any(axis=0)
         if number is None:
             dropped |= labelled
@@ -114,6 +116,13 @@ def without_foot(grid: Grid, rows: Rows, number: int | None, marks: Collection[i
     return kept, problems + (
         below_the_totals(grid, rows, dropped) if number is None else bare_labels(grid, rows, dropped, number, marks)
     )
+
+
+def _are_like_the_others(grid: Grid, rows: Rows, some: Flags, marks: Collection[int]) -> Flags:
+    """Mark those of some rows that hold no other figures than the ballots are typed in (1 and 0)."""
+    cells = grid.codes[np.array([*marks], dtype=np.int64)[:, np.newaxis], rows]
+    typed = grid.among([code for code in grid.used(cells[:, ~some].ravel()) if len(grid.texts[code]) <= 1])
+    return np.asarray(typed[cells[:, some]].all(axis=0) & cells[:, some].any(axis=0))
 
 
 def _is_left_free(grid: Grid, row: int) -> bool:

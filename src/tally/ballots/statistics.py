@@ -21,6 +21,8 @@ from tally.ballots.layouts.tallies.tally_blocks import NUMBERS, blocks_of, numbe
 from tally.ballots.other_tables import ballots_beside_figures, signs_beside_figures
 from tally.ballots.remarks import speaks_of_ballots
 from tally.ballots.tall_ballots import further_rows
+from tally.ballots.unfollowed.routine_words import is_routine
+from tally.ballots.unfollowed.unread_words import not_followed
 from tally.domain.election import Contest
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, info, refuse
@@ -31,6 +33,7 @@ from tally.sheets.grid import Codes, Flags, Grid
 
 _LABEL = regex(r".{0,12}(得票|票数|统计|计票|结果|名次|排名|[应当]选|落选|过半|[赞成对同意权效]率|百分比).{0,8}")
 _MOST_GAPS = 32
+_A_LABEL = 5  # characters, at most
 _HEADS = frozenset({"person", "approve", "oppose", "abstain", "unclear"})
 _YES_OR_NO = frozenset({"是", "否"})
 
@@ -66,7 +69,7 @@ def without_statistics(grid: Grid, contests: Sequence[Contest], setting: Setting
     tables = (column for column in columns if _adds_up(grid, grid.codes[column:], contests))
     right = _first_behind(tables, lambda: last_column(grid, head, contests))
     if right is not None:
-        problems.append(_left_out(grid, grid.codes[right:], 0, right))
+        problems += (_left_out(grid, grid.codes[right:], 0, right), *_noted_in_it(grid, right, head, contests))
         grid = cut(grid, 0, grid.rows, range(right))
     tables = (row for row in _breaks(grid, head, contests) if _adds_up(grid, grid.codes[:, row:], contests))
     below = _first_behind(tables, lambda: last_ballot(grid, head, contests))
@@ -75,6 +78,16 @@ def without_statistics(grid: Grid, contests: Sequence[Contest], setting: Setting
         grid = cut(grid, 0, below, range(grid.columns))
     refuse(_with_a_tally_sheet(grid))
     return grid, problems
+
+
+def _noted_in_it(grid: Grid, right: int, head: int, contests: Sequence[Contest]) -> list[Problem]:
+    """Warn of sentences in a table to the right (T885): in the rows of ballots nobody else looks for any."""
+    names = [name for one in contests for name in (one.office, *(who.name for who in one.candidates))]
+    codes = grid.codes[right:, head + 1 :]
+    used = (code for code in grid.used(codes) if len(grid.texts[code]) > _A_LABEL)
+    noted = grid.among([code for code in used if not is_routine(grid.texts[code], names)])
+    cells = ((head + 1 + row, right + column) for column, row in np.argwhere(noted[codes])[:_MOST_GAPS].tolist())
+    return not_followed(grid, {grid.cell_of(*cell): grid.text(*cell) for cell in cells})
 
 
 def _first_behind(tables: Iterator[int], end_of_ballots: Callable[[], int]) -> int | None:

@@ -45,11 +45,12 @@ def standing_out(grid: Grid, rows: Sequence[int], people: Container[str], *, pri
     of_people = [any(name_key(text) in people for text in row.values()) for row in cells]
     shapes = Counter(map(tuple, compress(cells, of_people)))
     prose = 2 * sum(len(row) == 1 for row in cells) > len(cells) and not private
-    again = _once_more(cells, people)
+    again, plain = _once_more(cells, people), [_is_a_plain_row([*row.values()], people) for row in cells]
     for at, (row, named) in enumerate(zip(cells, of_people, strict=True)):
         texts = [*row.values()]
         lone = len(texts) == 1 and not (prose or is_likely_name(texts[0]) or texts[0].isascii())
         odd = named and shapes.total() > 2 and (at in again or shapes[tuple(row)] == 1) and 1 < len(texts) <= _NARROW
+        odd |= len(texts) > 1 and not plain[at] and 3 * sum(plain) >= 2 * len(cells)  # among rows of figures
         weighty = (text for text in texts if weight(text) and not _PLAIN.fullmatch(text))
         if lone or (odd and not private):
             yield texts

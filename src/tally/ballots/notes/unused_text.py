@@ -55,6 +55,7 @@ _OF_THE_COVER = regex(
     r"|不?赞成|弃权|\W*(（空白）)?\W*"
 )
 _A_TITLE = regex("(?s)(?!.*(初步|考察|草案|讨论稿)).*名单")  # of the list itself, and not of one that came before it
+_OF_VOTES = regex("得票|赞成")
 _A_LABEL = 4  # characters of a sheet's name, as 纪委委员
 _UNNAMED = regex(r"(?i)(sheet|工作表) ?\d+( \(\d+\))?|WpsReserved_\w+")
 _A_PICTURE = "[图片或图形]"
@@ -87,7 +88,7 @@ def whole_sheet(grid: Grid, own: Sequence[str], *, a_list: bool = False) -> Iter
         yield from _notes(grid, (*map(quoted_line, added), *_beside_cells(grid, private=False)), own)
     elif grid.visible and (lines := [*filter(None, map(quoted_line, rows))]):
         heading = next((line for line in lines[:_HEADINGS] if "姓名" in line or "提交" in line), "")
-        private = bool(heading) and len(lines) > 2 * _FEW  # the screen may be the hall's
+        private = bool(heading) and not _OF_VOTES.search(heading) and len(lines) > 2 * _FEW  # the hall may see it
         times = Counter(line.lstrip(_NUMBERED) for line in lines)
         lines = [heading] if private else sorted(lines, key=lambda line: times[line.lstrip(_NUMBERED)])
         odd = (
@@ -97,6 +98,7 @@ def whole_sheet(grid: Grid, own: Sequence[str], *, a_list: bool = False) -> Iter
         )
         notes = [*dict.fromkeys((*map(quoted_line, odd), *_beside_cells(grid, private=private or a_list)))]
         notes.sort(key=lambda line: -weight(line[1:]))
+        notes += [_A_PICTURE] * (len(rows) <= _A_LINE and not all(map(str.strip, grid.shapes.values())))
         lines = [*notes, *(line for line in lines if line not in notes)]
         yield from _put_out(grid)
         yield Unused(grid.place(), tuple(lines), max(len(filled), len(lines)), sheet=not a_list, notes=len(notes))
@@ -231,9 +233,10 @@ def beside_rulings(grid: Grid) -> Iterator[Unused]:
         for at, heading in enumerate(grid.row_texts(row)[:_KEPT]):
             if heading not in known:
                 yield from _column(grid, grid.place(), heading, grid.codes[at, row + 1 :])
-        lone = (_texts(grid, grid.codes[:, at]) for at in _ends(np.arange(grid.rows)))
+        lines = {at: _texts(grid, grid.codes[:, at]) for at in _ends(np.arange(grid.rows))}
+        lone = (texts for at, texts in lines.items() if at < row or len(texts) <= 2)
         asides = ([text] for text in grid.row_texts(row) if len(text) > 2 * _A_LABEL)
-        yield from _notes(grid, (quoted_line(texts) for texts in (*lone, *asides) if len(texts) <= 2), ())
+        yield from _notes(grid, map(quoted_line, (*lone, *asides)), ())
 
 
 def beside_candidates(election: Election) -> Iterator[Unused]:

@@ -1,0 +1,112 @@
+"""Words beside a list or beside ballots that change what is proved or counted are shown, wherever they were put."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from io import BytesIO
+from pathlib import Path
+
+import openpyxl
+import pytest
+from openpyxl.drawing.image import Image
+from PIL.Image import new
+
+from building import NAMES, TEN, a_folder, a_workbook, ballot_rows
+from running import tally
+
+SIX = (*NAMES, "戊五", "己六")
+
+
+def of_the_last(folder: Path, heading: str, usual: Sequence[object], last: object) -> str:
+    """Return what proving the margin says of a list with one more column."""
+    rows = [("姓名", heading), *zip(SIX, (*usual, last), strict=True)]
+    a_workbook(a_folder(folder, seats=5) / "candidates.xlsx", {"党委委员": rows})
+    run = tally("verify-margin", cwd=folder)
+    return run.err + run.account
+
+
+@pytest.mark.parametrize("remark", ["本人不愿当候选人", "请辞候选人", "仅作为纪委委员候选人", "候补候选人", "备选人选"])
+def test_a_remark_that_only_ends_like_a_description(remark: str, tmp_path: Path) -> None:
+    assert "T279" in of_the_last(tmp_path, "备注", [""] * 5, remark)
+
+
+@pytest.mark.parametrize(("remark", "shown"), [("初步人选", True), ("副书记候选人", False), ("差额人选", False)])
+def test_another_kind_of_candidate_is_quoted(remark: str, shown: bool, tmp_path: Path) -> None:
+    assert (remark in of_the_last(tmp_path, "备注", [""] * 5, remark)) is shown
+
+
+@pytest.mark.parametrize(
+    ("fifth", "last", "asked"),
+    [
+        ("党委委员、副镇长", "副镇长", True),
+        ("党委委员、副镇长", "人大副主席", True),
+        ("党委委员", "二级主任科员", True),
+        ("党委委员", "武装部长", False),  # the list does not say a seat beside any office
+        ("党委委员、副镇长", "", False),
+    ],
+)
+def test_an_office_without_a_seat(fifth: str, last: str, asked: bool, tmp_path: Path) -> None:
+    posts = ("党委书记", "党委副书记", "党委委员", "党委委员", fifth)
+    assert ("T279" in of_the_last(tmp_path, "拟任职务", posts, last)) is asked
+
+
+@pytest.mark.parametrize(
+    ("heading", "usual", "last", "code"),
+    [
+        ("现实表现", ["良好"] * 5, "考察不合格，不作为人选", "T279"),
+        ("选票序号", range(1, 6), "", "T279"),
+        ("出生年月", ["1980.01", "1975.03", "2001.12", "1990.06", "1988.08"], "2027.1.3", "T278"),
+    ],
+)
+def test_one_cell_that_no_candidate_has(
+    heading: str, usual: list[object], last: str, code: str, tmp_path: Path
+) -> None:
+    assert of_the_last(tmp_path, heading, usual, last).count(code) == 1
+
+
+@pytest.mark.parametrize(("marks", "ballots"), [((1, 1, 1, 0), 11), ((9, 10, 7, 3), 10), (("",) * 4, 10)])
+def test_a_word_of_totals_behind_a_row_of_figures(marks: tuple[object, ...], ballots: int, tmp_path: Path) -> None:
+    rows = [(*NAMES, "备注"), *([int(sign == "○") for sign in ballot] for ballot in TEN), (*marks, "一组合计")]
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": rows})
+    assert f"选票{ballots}张" in tally("count", "b.xlsx", "--seats=3", "--typed=1=○,0=×", cwd=tmp_path).out
+
+
+@pytest.mark.parametrize(
+    ("note", "warned"),
+    [("注：二组的还没加", True), ("得票应为60", True), ("注：3、5号票有记号", True), ("注：以上为手工统计", False)],
+)
+def test_a_note_in_a_table_to_the_right(note: str, warned: bool, tmp_path: Path) -> None:
+    table = [("姓名", "得票"), *zip(NAMES, (9, 10, 7, 3), strict=True), (note,), *[()] * 5]
+    rows = [(*row, "", *beside) for row, beside in zip(ballot_rows(TEN), table, strict=True)]
+    a_workbook(a_folder(tmp_path) / "b.xlsx", {"党委委员": rows})
+    run = tally("count", "b.xlsx", cwd=tmp_path)
+    assert (run.status, f"K6“{note}”" in run.err) == (0, warned)
+
+
+@pytest.mark.parametrize(("heading", "shown"), [("得票", True), ("年龄", False)])
+def test_a_long_summary_is_no_roster(heading: str, shown: bool, tmp_path: Path) -> None:
+    lines = [("姓名", heading), *zip(NAMES, (9, 10, 7, 3), strict=True), *((f"第{at}项", at) for at in range(22))]
+    sheets = {"党委委员": ballot_rows(TEN), "另表": [*lines, ("备注", "有记号的未剔除")]}
+    a_workbook(a_folder(tmp_path) / "b.xlsx", sheets)
+    assert ("有记号" in tally("count", "b.xlsx", cwd=tmp_path).account) is shown
+
+
+def test_a_picture_under_a_caption(tmp_path: Path) -> None:
+    book = openpyxl.load_workbook(a_workbook(tmp_path / "b.xlsx", {"党委委员": ballot_rows(TEN), "S": [("分会场",)]}))
+    new("RGB", (80, 100)).save(picture := BytesIO(), "png")
+    book["S"].add_image(Image(picture), "A2")
+    book.save(tmp_path / "b.xlsx")
+    assert "[图片或图形]" in tally("count", "b.xlsx", "--seats=3", cwd=tmp_path).account
+
+
+def test_a_remark_is_not_crowded_out_by_rows_of_figures(tmp_path: Path) -> None:
+    lines = [("姓名", "得票"), *zip(NAMES, (9, 10, 7, 3), strict=True), *((f"{at}组", at) for at in range(1, 12))]
+    sheets = {"党委委员": ballot_rows(TEN), "另表": [*lines, ("备注", "丙三的要减5")]}
+    a_workbook(a_folder(tmp_path) / "b.xlsx", sheets)
+    assert "丙三的要减5" in tally("count", "b.xlsx", cwd=tmp_path).account
+
+
+def test_a_wide_line_above_the_rulings(tmp_path: Path) -> None:
+    rulings = [("无效票", 2, 5, 7), ("选票类别", "票号", "列", "认定为", "裁定人", "理由")]
+    a_workbook(a_folder(tmp_path) / "b.xlsx", {"党委委员": ballot_rows(TEN), "裁定": rulings})
+    assert "无效票 2 5 7" in tally("count", "b.xlsx", cwd=tmp_path).account

@@ -34,16 +34,13 @@ def leave(
     `places` are the folders in which they were counted; the files `along` are written with the record;
     `doubts` are said last, where they are seen."""
     from tally.ballots.notes.unused_text import beside_candidates
-    from tally.records.afterwards.second_thoughts import second_thoughts
+    from tally.records.afterwards.second_thoughts import after_counting
     from tally.records.beside.other_files import not_made_use_of
-    from tally.records.beside.other_folders import other_folders
     from tally.records.publish import publish
     from tally.records.questions.look_first import look_first
     from tally.records.questions.withheld_approvals import not_asked_again
-    from tally.records.store import outside
 
-    thoughts = [*second_thoughts(canvass, record), *other_folders(canvass.election, record, places)]
-    thoughts += outside(record, canvass.election.folder)
+    thoughts = after_counting(canvass, record, places)
     written, remarks = publish(
         record, folder, canvass.election, ballots, typed=canvass.typed, asked=bool(thoughts), along=along, places=places
     )

@@ -17,7 +17,8 @@ class TypingDoubt:
     """Some ballots by 票号, where they were typed, and which doubt it is by its `code`.
 
     T219 typed on a screen with another order than the ballot's; T869 typed while an empty space meant something else;
-    T613 changed after it was settled from the paper; T852 typed on two computers; T840 a line changed by hand.
+    T613 changed after it was settled from the paper; T852 typed on two computers; T840 a line changed by hand;
+    T322 typed on two pages at once, and by nobody a second time.
     """
 
     code: str
@@ -33,7 +34,7 @@ class TypingDoubt:
         ((3,), None)
         """
         match kept:
-            case ["T219" | "T613" | "T840" | "T852" | "T869" as code, str(place), list(numbers), str(typist)]:
+            case ["T219" | "T322" | "T613" | "T840" | "T852" | "T869" as code, str(place), list(numbers), str(typist)]:
                 return cls(code, place, (*numbers,), typist) if all(type(one) is int for one in numbers) else None
         return None
 
@@ -45,6 +46,15 @@ class TypingDoubt:
                 values = {"typist": self.typist, "numbers": numbers}
                 found = say("录入员{typist}录第{numbers}张时，屏幕上候选人的次序与现在的选票不同；已按姓名计", **values)
                 return warning("T219", self.place, found, say("是照选票上的位置按键的，重录这几张；照姓名录的，不用改"))
+            case "T322":
+                values = {"typist": self.typist, "numbers": numbers}
+                found = say(
+                    "第{numbers}张是两个页面同时录的，都算作录入员{typist}：两人录的是同一些票的，就算了两遍", **values
+                )
+                remedy = say(
+                    "问两人各录了哪一摞。各录一部分的，不用改；是同一摞的，把 entry 文件夹移出选举目录，甲、乙各录一遍"
+                )
+                return warning("T322", self.place, found, remedy)
             case "T869":
                 found = say("录第{numbers}张以后画法改过：没有画的格，仍照原来的意思计", numbers=numbers)
                 return warning("T869", self.place, found, say("对照这几张选票，有空格的重录"))

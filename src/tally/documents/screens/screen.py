@@ -35,7 +35,7 @@ def result_table(record: Mapping[str, Any], translate: Translate, to_look_at: It
     blocks += [_contest(contest, translate) for contest in shown.contests]
     blocks += rulings_followed(record, translate)
     blocks.append(say("核验码 {code}　{entry}", code=shown.check_code, entry=shown.entry).render(translate))
-    if _is_entered_once(record) and not shown.rehearsal:
+    if is_entered_once(record) and not shown.rehearsal:
         blocks.append("\n".join(line.render(translate) for line in (_ONCE, *to_check(record, to_look_at))))
     if shown.rehearsal:
         blocks.append(say("演练，不作为选举结果").render(translate))
@@ -69,10 +69,11 @@ def _of_all_piles(rulings: Sequence[Mapping[str, Any]]) -> str:
 
 def to_check(record: Mapping[str, Any], to_look_at: Iterable[Message] = ()) -> list[Message]:
     """Return whom, and which ballots, to compare with the paper first; nothing where two entries agree."""
-    return [*close_seats(record), *to_look_at] if _is_entered_once(record) else []
+    return [*close_seats(record), *to_look_at] if is_entered_once(record) else []
 
 
-def _is_entered_once(record: Mapping[str, Any]) -> bool:
+def is_entered_once(record: Mapping[str, Any]) -> bool:
+    """Whether ballots were counted that nobody has typed a second time (单人录入)."""
     return record["entry"] == "single" and any(one["outcome"]["status"] != "void" for one in record["contests"])
 
 

@@ -7,6 +7,7 @@ from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import cache
+from pathlib import Path
 from typing import Any
 
 from tally.ballots.files.versions import added_though_retyped
@@ -28,6 +29,7 @@ from tally.records.beside.barred_elsewhere import barred_elsewhere
 from tally.records.beside.held_before import held_before
 from tally.records.beside.notes import notes_beside
 from tally.records.beside.other_candidates import margin_in_doubt
+from tally.records.beside.other_folders import other_folders
 from tally.records.beside.other_results import counted_for_another_end
 from tally.records.beside.saved_early import saved_early
 from tally.records.beside.superseded import superseded
@@ -41,10 +43,19 @@ from tally.records.questions.about_the_elected import about_the_elected
 from tally.records.questions.numbered_twice import numbered_twice
 from tally.records.questions.other_readings import other_settings
 from tally.records.questions.overfull_box import overfull_boxes
+from tally.records.store import outside
 from tally.records.unfinished_settings import is_from_rows, unfinished_settings, without_effect
 from tally.records.vote_chain import OUT
 from tally.sheets.paths import SheetPath
 from tally.sheets.workbook import open_workbook
+
+
+def after_counting(canvass: Canvass, record: Mapping[str, Any], places: Sequence[Path] = ()) -> list[Problem]:
+    """Return all that whoever counts one election is told, by a command or at the desk: `second_thoughts`, and what
+    lies round its folder or round those of the counting `places` (T873, T606)."""
+    election = canvass.election
+    around = (*other_folders(election, record, places), *outside(record, election.folder))
+    return [*second_thoughts(canvass, record), *around]
 
 
 def second_thoughts(

@@ -21,6 +21,7 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, Severity, warning
 from tally.folder.roster import ROSTER
 from tally.records import journal
+from tally.records.beside.typed_before import in_place_of_the_typed
 from tally.records.beside.unused_ballots import piles_of, unused_ballots
 from tally.records.lying_about import filled_in, put_by_people, saved_above
 from tally.records.typed_since import open_at_the_desk, renumbered_rulings, typed_since
@@ -67,6 +68,7 @@ def superseded(
     problems += open_at_the_desk(folder, files)
     problems += unsaved(folder, [*inputs, *named])
     if election:
+        problems += in_place_of_the_typed(record, election) if "contests" in record else ()
         problems += unread_ballots(election, files, named) if more else ()
         problems += renumbered_rulings(folder, record)
         if parts := [(file["path"], file["sheet"]) for file in entries if file.get("sheet")]:

@@ -167,6 +167,7 @@ FIELDS: Mapping[str, Message] = {
 VALUES: Mapping[str, Message] = {
     "typed_twice": say("录了两遍"),
     "passed_over": say("漏录"),
+    "turned_over": say("倒着录"),
     "read": say("照意思认"),
     "all": say("全体人数"),
     "compare": say("和双名一样比"),

@@ -13,6 +13,7 @@ from unittest.mock import patch
 import pytest
 
 from at_the_desk import Started
+from building import a_workbook
 from calling import a_desk
 from running import tally
 from tally.desk.prepared_votes import obsolete
@@ -103,3 +104,38 @@ def test_a_revote_stands_when_the_other_committee_is_corrected(tmp_path: Path) -
         assert obsolete(tmp_path, record("new", "丁", "己")) == {vote.parent: True}
         (vote / SEAL).touch()
         assert obsolete(tmp_path, record("new", "丁", "己")) == {}
+
+
+def test_only_the_votes_that_go_by_a_corrected_committee_are_put_aside(
+    page: Any, start: Callable[..., Started], tmp_path: Path
+) -> None:
+    desk = a_desk(tmp_path, *["○○○○○○○××"] * 4, *["○○○○○○×○×"] * 4, *["×○○○○○○○×"] * 2)
+    with (desk.folder / "election.toml").open("a", encoding="utf-8") as file:
+        file.write('[[contest]]\nid = "discipline"\noffice = "纪委委员"\nseats = 3\ncandidates = "纪委.xlsx#S"\n')
+        file.write("issued = 10\ncollected = 10\n")
+    a_workbook(desk.folder / "纪委.xlsx", {"S": [("姓名",), *zip(("田处暑", "许冬至", "吴霜降", "赵立夏"))]})
+    started, contest = start(desk.folder), desk.election().contests[1]
+
+    def count(*ballots: str) -> None:
+        for number, signs in enumerate(ballots, start=1):
+            desk.log(contest, "甲").add(
+                Form.of(contest), TypedBallot(number, (*signs,)), signs + str(number), again=True
+            )
+        page.goto(started.addresses["count"])
+        page.get_by_role("button", name="计票").click()
+        page.get_by_text("核验码").first.wait_for()
+        page.goto(page.url.replace("/count", "/next"))
+
+    count(*["○○○×"] * 6, *["○○×○"] * 4)
+    page.get_by_role("button", name="准备").click()
+    page.get_by_text("在自己的计票台里办").wait_for()
+    count(*["○○×○"] * 2)
+    assert [vote in page.inner_text("main") for vote in ("再次投票", "第一次全体会议")] == [False, True]
+    page.get_by_role("button", name="照新的结果准备").click()
+    page.get_by_role("button", name="再次投票").click()
+    page.get_by_text("人数是照上一次投票写的").wait_for()
+    started.stop(signal.SIGTERM)  # and with it the revote's desk
+    votes = sorted(
+        path.parent.relative_to(desk.folder / "next").as_posix() for path in desk.folder.glob("next/**/*.toml")
+    )
+    assert votes == ["plenary-discipline", "replaced/plenary-discipline-1", "revote"]

@@ -4,11 +4,15 @@ from __future__ import annotations
 
 import json
 from collections.abc import Mapping
+from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from tally.desk.outdated import is_outdated
 from tally.documents.sources import OUT
+from tally.documents.words.reservation_words import before_the_next_vote
+from tally.domain.message import say
+from tally.domain.problem import Problem
 from tally.records import journal
 from tally.records.atomic import write_atomically
 from tally.records.store import ENTRIES
@@ -35,6 +39,12 @@ def has_open_seats(record: Mapping[str, Any]) -> bool:
     """Whether another vote of the same electors must follow a count."""
     votes = (contest["outcome"]["next"] for contest in record.get("contests", ()))
     return any(vote is not None and vote["kind"] != "plenary" for vote in votes)
+
+
+def to_confirm(record: Mapping[str, Any]) -> list[Problem]:
+    """Return who is elected under a reservation that people lift on the page of settings (T412, T444)."""
+    remedy = say("经核对、决定以后，在“设置”页填“可以当选”（eligible）或“不能当选”，重新计票，再封存")
+    return [replace(one, remedy=remedy) for one in before_the_next_vote(record, plenary=False)] if record else []
 
 
 def reported(desk: Desk) -> dict[str, bool]:

@@ -14,26 +14,28 @@ from tally.desk.announcement import has_open_seats
 from tally.desk.answers import Answers, go_to, with_answers
 from tally.desk.ballots_file import is_foreign, mend_it_there, pass_over, standing, write_ballots
 from tally.desk.desk import FIRST, SECOND, SETTLED
+from tally.desk.entries import Renumbering
 from tally.desk.entry_log import NumberTakenError
 from tally.desk.entry_pages import EntryPages
 from tally.desk.outdated import count_again
+from tally.desk.prepared_votes import FOLDER as LATER_VOTES
 from tally.desk.renumbering import renumber
 from tally.desk.scanned import scan_left_out, scanned_ballots
 from tally.desk.shift import stories
 from tally.desk.spellings import with_its_ballots
 from tally.desk.wire import as_sent
 from tally.documents.context import view
-from tally.documents.screens.screen import rulings_followed, to_check
+from tally.documents.screens.screen import is_entered_once, rulings_followed, to_check
 from tally.documents.sources import OUT
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, Severity, error
 from tally.folder.election import FILE, read_election
 from tally.records.afterwards.after_the_count import ballots_changed
-from tally.records.afterwards.second_thoughts import second_thoughts
+from tally.records.afterwards.second_thoughts import after_counting
 from tally.records.beside.other_files import not_made_use_of
 from tally.records.count_election import count_election
 from tally.records.publish import publish
-from tally.records.questions.look_first import look_first
+from tally.records.questions.look_first import contrary_ballots, look_first
 from tally.records.questions.other_readings import printed_as_listed
 from tally.records.store import FILE as RECORD
 from tally.records.store import read_record
@@ -60,6 +62,7 @@ class CountPages:
 
     def __init__(self, desk: Desk, pages: Pages) -> None:
         self.desk, self.pages = desk, pages
+        self._told: dict[str, tuple[Problem, ...]] = {}  # by check code; a second press has no papers left to move
 
     def routes(self) -> list[BaseRoute]:
         """Return where each page stands."""
@@ -77,6 +80,8 @@ class CountPages:
         election = self.desk.election()
         double = [contest for contest in election.contests if self.desk.is_double(contest)]
         for contest in double:
+            if self.desk.is_turned_over(contest):
+                return self.pages.show("turned.html", contest=contest, first=FIRST, second=SECOND)
             slipped = self.desk.slipped(contest)
             if slipped and request.query_params.get("neither") != f"{contest.id}:{slipped.number}":
                 return self._slipped(contest, slipped)
@@ -101,8 +106,15 @@ class CountPages:
         return self.pages.show("slipped.html", contest=contest, slipped=slipped, stories=shown, trailing=not shown[1:])
 
     def renumber(self, request: Request, answers: Answers) -> Response:
-        """Leave room for the ballot that one typist passed over, or strike out the one that the other typed twice."""
+        """Leave room for the ballot that one typist passed over, strike out the one that the other typed twice, or
+        turn the second typist's pile over."""
         for contest in self.desk.election().contests:
+            if contest.id == answers.get("turned") and self.desk.is_turned_over(contest):
+                entries = self.desk.typed(contest, SECOND)
+                with suppress(NumberTakenError):
+                    change = Renumbering(1, twice=False, through=len(entries.ballots), turned=True)
+                    renumber(self.desk, contest, SECOND, change, entries.renumbered)
+                self.pages.changed()
             slipped = self.desk.slipped(contest) if contest.id == answers.get("contest") else None
             if slipped and [slipped.longer, str(slipped.number)] == [answers.get("longer"), answers.get("number")]:
                 twice = "twice" in answers
@@ -131,7 +143,7 @@ class CountPages:
         if record["entry"] != "none" and all(files.values()):
             with suppress(Problems):  # whoever prints need not be who pressed the button
                 canvass, _ = recount(record, folder / FILE, files)
-                said = (*canvass.remarks, *second_thoughts(canvass, record), *changed, *self._of_the_typing())
+                said = (*canvass.remarks, *after_counting(canvass, record), *changed, *self._of_the_typing())
                 return self._shown(record, said, canvass)
         return self._shown(record, changed)
 
@@ -147,8 +159,10 @@ class CountPages:
         except Problems as refused:
             more = [mend_it_there()] if "theirs" in answers else scan_left_out(self.desk, election)
             raise Problems([*refused.problems, *more]) from None
-        thoughts = second_thoughts(canvass, record)
+        thoughts = after_counting(canvass, record)
         _, told = publish(record, self.desk.folder / OUT, election, paths, typed=canvass.typed, asked=bool(thoughts))
+        lasting = (one for one in told if not one.place.startswith(f"{LATER_VOTES}/"))  # those are put right here
+        self._told = {record["check_code"]: (*self._told.get(record["check_code"], ()), *lasting)}
         if "theirs" in answers:
             pass_over(self.desk, election)
         self.pages.changed()
@@ -169,8 +183,11 @@ class CountPages:
         needs_people: bool = False,
     ) -> Response:
         contests, foreign = [] if record is None else record["contests"], is_foreign(self.desk.folder)
-        remarks = [with_its_ballots(self.desk, one) for one in remarks]
+        told = self._told.get(record["check_code"], ()) if record else ()
+        remarks = [with_its_ballots(self.desk, one) for one in (*told, *remarks)]
         lines = [*to_check(record, look_first(canvass, remarks) if canvass else ())] if record else []
+        agreed = contrary_ballots(canvass) if canvass and record and record["entry"] == "double" else ()
+        asked = (*printed_as_listed(canvass), *agreed) if canvass else ()
         unused = (
             (*not_made_use_of(canvass, remarks, record), *beside_candidates(canvass.election))
             if canvass and record
@@ -181,7 +198,8 @@ class CountPages:
             result=None if record is None else view(record, self.pages.translate),
             problems=self.pages.problems(one for one in dict.fromkeys(remarks) if one.severity is not Severity.INFO),
             to_check=[one.render(self.pages.translate) for one in lines],
-            asked=[self.pages.text(one) for one in printed_as_listed(canvass) if one not in lines] if canvass else (),
+            once=record is not None and is_entered_once(record),
+            asked=[self.pages.text(one) for one in asked if one not in lines],
             ruled="".join(rulings_followed(record, self.pages.translate) if record else ()).splitlines(),
             unused=[one.render(self.pages.translate) for one in account(unused, whole=True)],
             needs_people=needs_people,

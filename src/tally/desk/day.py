@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from tally.counting.canvass import void_before_counting
 from tally.desk.announcement import last_record
+from tally.desk.ballots_file import is_foreign, standing
 from tally.desk.desk import FIRST, SECOND
 from tally.desk.outdated import is_outdated
 from tally.desk.scanned import open_boxes, scanned_ballots
@@ -89,7 +90,8 @@ def _count(desk: Desk, election: Election) -> Step:
     if open_boxes(desk, election):
         why = say("扫描的选票上，机器没有读准的地方要由监票人看图认定")
         return Step(say("计票"), False, figures, "rulings", say("看图裁定"), why)
-    if not done and not scanned and not all(_is_typed(desk, contest) for contest in contests):
+    elsewhere = is_foreign(desk.folder) and (bool(record) or not any(standing(desk, one) for one in contests))
+    if not (done or scanned or elsewhere) and not all(_is_typed(desk, contest) for contest in contests):
         return Step(say("计票"), done, figures, *_typing(desk, contests))
     if any(desk.differing(contest) for contest in contests if desk.is_double(contest)):
         return Step(

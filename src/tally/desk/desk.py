@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from contextlib import suppress
+from dataclasses import replace
 from pathlib import Path
 
 from tally.desk.access import TYPISTS
 from tally.desk.entries import Entries
 from tally.desk.entry_log import EntryLog, entry_file
-from tally.desk.shift import first_shift
+from tally.desk.shift import first_shift, is_turned_over
 from tally.desk.typed import Form, TypedBallot, signs_of
 from tally.documents.sources import OUT
 from tally.domain.election import Contest, Election
@@ -71,9 +72,11 @@ class Desk:
         """Return what a typist has typed of a contest; raises `Problems` when it cannot be read, or the contest
         has other candidates now (T844)."""
         entries = self.log(contest, typist).read()
-        if not Form.of(contest).has_people_of(entries.form):
+        if Form.of(contest).has_people_of(entries.form):
+            return entries
+        if entries.ballots:
             raise Problems([_other_form(entries, contest)])
-        return entries
+        return replace(entries, form=None)  # all that was tried on the other form is struck out
 
     def is_double(self, contest: Contest) -> bool:
         """Whether a second typist has begun with a contest."""
@@ -110,6 +113,10 @@ class Desk:
         settled = (number for number in self.both(contest) & self.settled(contest) if not first.agrees(second, number))
         from_the_paper = third.marks(form)
         return self.typed(contest, typist).marks(form) | {number: from_the_paper[number] for number in settled}
+
+    def is_turned_over(self, contest: Contest) -> bool:
+        """Whether the two typists took the pile from its two ends."""
+        return is_turned_over(self.marks(contest, FIRST), self.marks(contest, SECOND))
 
     def slipped(self, contest: Contest) -> Slipped | None:
         """Return the first ballot that only one typist has though both went on after it, or that is more than were

@@ -21,17 +21,21 @@ T = TypeVar("T")
 @frozen
 class Renumbering:
     """A ballot of the pile was passed over at a number (漏录), or one was typed twice (录重): those after it had the
-    wrong numbers, and get the right ones; those beyond `through` are another part of the pile, and keep theirs."""
+    wrong numbers, and get the right ones; those beyond `through` are another part of the pile, and keep theirs.
+    Or all of them were typed from the other end of a pile that was `turned` over (倒着录)."""
 
     number: int
     twice: bool
     through: int = MOST_NUMBER
+    turned: bool = False
 
     @classmethod
     def parse(cls, line: Mapping[str, Any], lines: Mapping[int, int]) -> Renumbering | None:
         """Return what a line of the file says, None where it says no such thing of the ballots that stand."""
         number, struck = line.get("passed_over"), line.get("typed_twice")
         through = last if type(last := line.get("through")) is int else MOST_NUMBER
+        if line.get("turned_over") == 1 and len(lines) == through == max(lines, default=0):
+            return cls(1, False, through, turned=True)
         if type(struck) is int and struck in lines and lines[struck] == line.get("replaces"):
             return cls(struck, True, through)
         return cls(number, False, through) if type(number) is int and number in lines and through not in lines else None
@@ -39,12 +43,17 @@ class Renumbering:
     def as_json(self, lines: Mapping[int, int]) -> dict[str, int]:
         """Return the line that says it; a ballot that is struck out is named by its own line."""
         part = {"through": self.through} if self.through < MOST_NUMBER else {}
-        if not self.twice:
-            return {"passed_over": self.number, **part}
-        return {"typed_twice": self.number, "replaces": lines[self.number], **part}
+        return {self.why: self.number, **({"replaces": lines[self.number]} if self.twice else {}), **part}
+
+    @property
+    def why(self) -> str:
+        """Return what the typist's file and the journal call it."""
+        return "turned_over" if self.turned else "typed_twice" if self.twice else "passed_over"
 
     def of(self, number: int) -> int:
         """Return the number that a ballot has from now on, 0 for the one that is struck out."""
+        if self.turned:
+            return number and self.through + 1 - number
         if self.twice and number == self.number:
             return 0
         return number + (-1 if self.twice else 1) * (self.number <= number <= self.through)
@@ -77,6 +86,8 @@ class Entries:
     """The lines that were typed before the candidates got the order of `form`, here or on another computer."""
     left_blank: frozenset[int] = frozenset()
     """The lines that may have an empty space, typed while that meant something else than under the `signs` of now."""
+    shared: frozenset[int] = frozenset()
+    """The lines that were typed while another page typed for the same typist."""
     brought: frozenset[str] = frozenset()
     """The marks of the ballots that came from another computer."""
     latest: int = 0
@@ -162,7 +173,7 @@ class Entries:
         ballots, lines, slips = dict(self.ballots), dict(self.lines), dict(self.slips)
         form, latest, problems = self.form, self.latest, list(self.problems)
         renumbered, settles, reordered = self.renumbered, dict(self.settles), {*self.reordered}
-        left_blank, brought = {*self.left_blank}, {*self.brought}
+        left_blank, brought, shared = {*self.left_blank}, {*self.brought}, {*self.shared}
         written_in, allowed = self.written_in, frozenset(self.signs.values())
         for at, (line, after) in enumerate(zip_longest(parsed, parsed[1:]), start=1):
             broken = after is not None and after.get("before") != hashes[at - 1]
@@ -194,6 +205,8 @@ class Entries:
             problems = [one for one in problems if one.found.values.get("number") != ballot.number]  # typed again
             if line.get("reordered"):
                 reordered.add(self.count + at)
+            if line.get("shared"):
+                shared.add(self.count + at)
             if line.get("brought"):
                 brought.add(str(line.get("slip", "")))
             if line.get("left_blank") or ballot.may_differ(written_in, self.signs):
@@ -208,6 +221,7 @@ class Entries:
             settles=settles,
             reordered=frozenset(reordered),
             brought=frozenset(brought),
+            shared=frozenset(shared),
             left_blank=frozenset(left_blank),
             written_in=written_in,
             form=form,

@@ -79,9 +79,11 @@ class EntryLog:
         renumbered: int | None = None,
         seen: int | None = None,
         settles: Sequence[int | str] = (),
+        shared: bool = False,
     ) -> Entries:
         """Write one ballot, wait until it is on the disk, and return what stands then; `slip` is the page's own mark
-        of it, so that one sent twice is kept once. A ballot on which the typists differ `settles` their two lines.
+        of it, so that one sent twice is kept once. A ballot on which the typists differ `settles` their two lines;
+        one whose number another page had taken meanwhile shows that the typist's seat is `shared`.
 
         Raises `NumberTakenError` unless the ballot is typed `again` in place of the line that the page has `seen`, and
         where ballots have got other numbers since the page learnt them (`renumbered`); or `Problems` (T640, T843) when
@@ -96,8 +98,8 @@ class EntryLog:
                 raise NumberTakenError
             if again and seen not in (None, entries.lines.get(ballot.number)):
                 raise NumberTakenError
-            between = {"settles": list(settles)} if settles else {}
-            self._append(entries, form, [_line(entries, ballot, slip) | between])
+            more = {key: value for key, value in (("settles", list(settles)), ("shared", shared)) if value}
+            self._append(entries, form, [_line(entries, ballot, slip) | more])
             return self._kept[1]
 
     def renumber(self, change: Renumbering, known: int | None = None) -> Entries:

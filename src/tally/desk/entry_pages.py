@@ -133,12 +133,13 @@ class EntryPages:
             slip, again, known = str(sent.get("slip", "")), sent.get("replace") is True, sent.get("renumbered")
             settles = self.desk.typed_lines(contest, ballot.number) if typist_of(request) == SETTLED else ()
             again = again or bool(settles and ballot.number not in self.desk.settled(contest))
-            entries = log.add(
-                Form.of(contest), ballot, slip, again=again, renumbered=known, seen=sent.get("seen"), settles=settles
-            )
+            entries = log.add(Form.of(contest), ballot, slip, again=again, renumbered=known, seen=sent.get("seen"),
+                              settles=settles, shared=sent.get("shared") is True)  # fmt: skip
         except NumberTakenError:
             now = log.read()
-            next_ = now.free(ballot.number if known == now.renumbered else None)
+            # The paper in the hand follows the one typed before it, wherever that has moved; not into a gap above.
+            before = max((number for number in now.ballots if number < ballot.number), default=0)
+            next_ = now.free(ballot.number if known == now.renumbered else None if again else before)
             return JSONResponse({"taken": ballot.number, "next": next_, "renumbered": now.renumbered}, 409)
         self.pages.changed()
         next_ = entries.free(ballot.number, most=contest.collected)

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 from tally.desk import settings_form as form
 from tally.desk.access import ROLES, TYPISTS
-from tally.desk.announcement import has_open_seats, last_record, reported
+from tally.desk.announcement import has_open_seats, last_record, reported, to_confirm
 from tally.desk.answers import Answers, go_to, with_answers
 from tally.desk.day import steps, why_void
 from tally.desk.new_election import make, questions, suggested
@@ -19,10 +19,11 @@ from tally.desk.starter import write_starter
 from tally.documents.formats.page import qr_svg
 from tally.documents.paper_kinds import PAPERS
 from tally.documents.screens.candidate_list import reasons
+from tally.documents.sources import OUT
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems, error, refuse
 from tally.folder.election import FILE
-from tally.records.atomic import write_atomically
+from tally.records.atomic import refuse_sealed, write_atomically
 from tally.rules.candidate_surplus import contest_surplus
 from tally.rules.meeting import contest_quorum, election_quorum, voted, without_quorum
 from tally.rules.rulebook import rule_book
@@ -74,9 +75,10 @@ class HostPages:
         except Problems as problems:
             return self.pages.show("mend.html", problems=self.pages.problems(problems.problems))
         following = next((step for step in found if not step.done), None)
-        election, told = self.desk.election(), reported(self.desk)
+        election, record = self.desk.election(), last_record(self.desk.folder)
         return self.pages.show("today.html", steps=found, following=following, election=election,
-                               again=has_open_seats(last_record(self.desk.folder)), **told)  # fmt: skip
+                               again=has_open_seats(record), unconfirmed=self.pages.problems(to_confirm(record)),
+                               carried_over=bool(election.previous and not record), **reported(self.desk))  # fmt: skip
 
     def new(self, request: Request, answers: Answers) -> Response:
         """Make the folder of a new election, as `tally init` does."""
@@ -114,6 +116,7 @@ class HostPages:
 
     def take_people(self, request: Request, answers: Answers) -> Response:
         """Write the candidates into their workbook, unless another page or program has changed them since (T846)."""
+        refuse_sealed(self.desk.folder / OUT)
         folder, contests = self.desk.folder, form.document_of(self.desk.folder).get("contest", [])
         with self._listing:  # a page sends while it is typed into, and once more with its button
             now = fingerprint(folder, contests)
@@ -152,6 +155,7 @@ class HostPages:
 
     def take(self, request: Request, answers: Answers) -> Response:
         """Write the answers into the settings, and show what they come to."""
+        refuse_sealed(self.desk.folder / OUT)
         page = form.page_of(request.path_params["form"])
         document = form.document_of(self.desk.folder)
         asked = [question for _, questions in page.groups(document) for question in questions]

@@ -6,9 +6,10 @@ import json
 import os
 import subprocess
 import sys
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from tally.desk.announcement import last_record
 from tally.desk.answers import Answers, go_to, with_answers
@@ -20,10 +21,14 @@ from tally.documents.folders.next_folder import purpose
 from tally.documents.sources import OUT
 from tally.domain.kinds import Stage
 from tally.domain.message import Message, say
+from tally.domain.outcome import Status
 from tally.domain.problem import Problem, Problems, error, refuse
-from tally.folder.election import FILE
+from tally.folder.election import FILE, read_election
+from tally.folder.previous import read_previous
 from tally.records.afterwards.after_the_count import ballots_changed
+from tally.records.following.next_election import next_elections
 from tally.records.store import FILE as RECORD
+from tally.rules.rulebook import rule_book
 
 if TYPE_CHECKING:
     from starlette.requests import Request
@@ -32,6 +37,7 @@ if TYPE_CHECKING:
 
     from tally.desk.desk import Desk
     from tally.desk.pages import Pages
+    from tally.domain.election import Election
 
 
 def _purpose(folder: Path) -> Message:
@@ -39,6 +45,21 @@ def _purpose(folder: Path) -> Message:
     settings = document_of(folder)
     posts = [(contest.get("office", ""), contest.get("seats", 0)) for contest in settings.get("contest", [])]
     return purpose(folder.name, Stage(settings.get("stage", Stage.FORMAL.value)), posts)
+
+
+def _choices(home: Path) -> dict[str, tuple[Message, ...]]:
+    """Return by folder what the law leaves to people before each vote, as `tally next` says it."""
+    with suppress(Problems):  # not counted yet
+        previous, _ = read_previous(home / OUT / RECORD, home, RECORD)
+        return {one.folder: one.choices for one in next_elections(read_election(home / FILE), previous)}
+    return {}
+
+
+def _may_reduce(election: Election, record: Mapping[str, Any]) -> bool:
+    """Whether seats are open that the rules allow to leave empty (W9), or were left so."""
+    short = any(one["outcome"]["status"] == Status.FURTHER_VOTE for one in record.get("contests", ()))
+    allowed = rule_book(election).reduce_by_electors is not None and not election.preliminary
+    return (short and allowed) or any(contest.reduce_seats for contest in election.contests)
 
 
 class NextPages:
@@ -62,9 +83,12 @@ class NextPages:
         """List the votes that are prepared, or offer to prepare them; none is offered of a count that is outdated."""
         home, record = self.desk.folder, last_record(self.desk.folder)
         refuse(count_again(self.desk, record))
-        votes = [(folder.name, _purpose(folder)) for folder in prepared(home)]
+        choices, old = _choices(home), obsolete(home, record)
+        votes = [(folder.name, _purpose(folder), choices.get(folder.name, ())) for folder in prepared(home)]
+        void = tuple(_purpose(folder) for folder, stands in old.items() if not stands)
         problems = self.pages.problems(said or (ballots_changed(record, home) if record else ()))
-        return self.pages.show("next.html", votes=votes, obsolete=obsolete(home, record), problems=problems)
+        return self.pages.show("next.html", votes=votes, obsolete=old, void=void, problems=problems,
+                               may_reduce=_may_reduce(self.desk.election(), record))  # fmt: skip
 
     def prepare(self, request: Request, answers: Answers) -> Response:
         """Write their folders; raises `Problems` while something of the count is not settled."""
@@ -75,10 +99,14 @@ class NextPages:
         for folder in (folder for folder, stands in obsolete(home, record).items() if not stands):
             self._close(folder)
         follow_the_correction(home, record)
-        if prepared(home):
-            return go_to("/host/next")
-        said = prepare_votes(home / FILE, home / OUT / RECORD, self.pages.translate).remarks
-        for folder in prepared(home):
+        standing = prepared(home)
+        try:
+            said = prepare_votes(home / FILE, home / OUT / RECORD, self.pages.translate).remarks
+        except Problems as refused:
+            if standing and all(one.code == "T650" for one in refused.problems):  # none is missing
+                return go_to("/host/next")
+            raise
+        for folder in (folder for folder in prepared(home) if folder not in standing):
             write_starter(folder)
         return self.shown(request, said)
 

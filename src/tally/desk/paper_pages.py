@@ -33,7 +33,7 @@ from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems, error, refuse
 from tally.handover.election_papers import note_papers_before, print_election_papers
-from tally.records.afterwards.after_the_count import ballots_changed
+from tally.records.afterwards.after_the_count import ballots_changed, warned_of_ballots
 from tally.records.atomic import SEAL
 from tally.records.printed.paper_index import note_papers, statements
 
@@ -83,7 +83,9 @@ class PaperPages:
         remarks = [*papers_waiting(record), *ballots_changed(record, self.desk.folder)] if counted else [*before]
         moments = (COUNTED, MEETING, AFTER, BEFORE) if counted else (BEFORE, MEETING)
         groups = [(moment, offered[moment]) for moment in moments if offered.get(moment)]
-        return self.pages.show("papers.html", groups=groups, outdated=outdated, problems=self.pages.problems(remarks))
+        warned = counted and warned_of_ballots(record, self.desk.folder / OUT) is not None
+        problems = self.pages.problems(remarks)
+        return self.pages.show("papers.html", groups=groups, outdated=outdated, warned=warned, problems=problems)
 
     def _offered(self, records: list[Source]) -> dict[Message, list[Offered]]:
         found: dict[Message, list[Offered]] = {}

@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from copy import copy
 from hashlib import sha256
+from itertools import chain, count
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -49,7 +51,7 @@ def sheet_of(folder: Path, contest: Mapping[str, Any]) -> Sheet:
 
 def fingerprint(folder: Path, contests: Sequence[Mapping[str, Any]]) -> str:
     """Return a text that is another as soon as one of the lists is."""
-    rows = [[row for row in sheet_of(folder, contest).rows if any(row.values())] for contest in contests]
+    rows = [_filled(sheet_of(folder, contest).rows) for contest in contests]
     return sha256(repr(rows).encode()).hexdigest()[:16]
 
 
@@ -65,29 +67,48 @@ def _shown(headings: Sequence[str], rows: Sequence[Sequence[str]], contest: Mapp
 
 
 def write_people(folder: Path, contests: Sequence[Mapping[str, Any]], answers: Answers) -> None:
-    """Write what the page sent, cell by cell; every other sheet, column and format of the workbook stays."""
+    """Write what the page sent, cell by cell; every other sheet, column and format of the workbook stays, and so do
+    empty rows that part its people. A list that was only looked at is not saved: a count knows it by its bytes."""
     from openpyxl import Workbook, load_workbook
 
     for at, contest in enumerate(contests):
         sent = _sent(answers, at)
-        if not sent:
-            continue
         file, _, name = str(contest["candidates"]).partition("#")
         there = (folder / file).is_file()
+        if not sent or (there and _filled(sent) == _filled(sheet_of(folder, contest).rows) != []):
+            continue
         workbook = load_workbook(folder / file) if there else Workbook()
         sheet = workbook[name] if name in workbook.sheetnames else workbook.create_sheet(name or None)
         head = _head(sheet)
         if not any(cell.value for cell in sheet[head]):
             for column, heading in enumerate(candidate_headings(), start=1):
                 sheet.cell(head, column, heading)
-        for row, cells in enumerate(sent, start=head + 1):
-            for column, text in cells.items():
-                cell = sheet.cell(row, column + 1)
-                if _text(cell.value) != text:
-                    cell.value = text or None
-                    keep_text(cell)
+        _put(sheet, head, sent)
         with replaced_atomically(folder / file) as temporary:
             workbook.save(temporary)
+
+
+def _put(sheet: Worksheet, head: int, sent: Sequence[Mapping[int, str]]) -> None:
+    """Write rows where people stand, and further ones below. Whoever moves up keeps their looks: a line through a
+    name must not fall on the next one."""
+    rows = enumerate(sheet.iter_rows(min_row=head + 1), start=head + 1)
+    taken = {number: row for number, row in rows if any(cell.value for cell in row)}
+    looks: dict[tuple[str, ...], list[tuple[Any, Any]]] = {
+        (*filter(None, (_text(cell.value) for cell in row)),): [(copy(cell.font), copy(cell.fill)) for cell in row]
+        for row in taken.values()
+    }
+    for number, cells in zip(chain(taken, count(max(taken, default=head) + 1)), sent, strict=False):
+        for column, text in cells.items():
+            cell = sheet.cell(number, column + 1)
+            if _text(cell.value) != text:
+                cell.value = text or None
+                keep_text(cell)
+        for column, (font, fill) in enumerate(looks.get((*filter(None, cells.values()),), ()), start=1):
+            sheet.cell(number, column).font, sheet.cell(number, column).fill = font, fill
+
+
+def _filled(rows: Sequence[Mapping[int, str]]) -> list[Mapping[int, str]]:
+    return [row for row in rows if any(row.values())]
 
 
 def _sent(answers: Answers, contest: int) -> list[dict[int, str]]:

@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Any
 
 from tally.desk.settings_form import document_of
+from tally.domain.kinds import Kind
 from tally.domain.outcome import Status
 from tally.domain.problem import Problems
 from tally.folder.election import FILE
@@ -29,9 +30,9 @@ def prepared(folder: Path) -> list[Path]:
 def obsolete(folder: Path, record: Mapping[str, Any]) -> dict[Path, bool]:
     """Return the votes that were prepared from a count that the `record` has replaced, and whether each still stands:
     so it does where the same people are elected and tied. One that stands and is sealed stays as it is."""
-    found, votes = {}, prepared(folder)
-    facts = handed_on if any(vote.name.startswith("plenary") for vote in votes) else _left_open
-    for vote in votes:
+    found = {}
+    for vote in prepared(folder):
+        facts = _GOES_BY.get(vote.name, _left_open)
         code = document_of(vote).get("previous", {}).get("check_code")
         with suppress(Problems):  # it follows no count that was replaced here
             if record and code != record["check_code"]:
@@ -43,6 +44,13 @@ def _left_open(record: Mapping[str, Any]) -> list[object]:
     """Return what a further vote goes by; a contest that is decided has no part in it."""
     contests = [one for one in record["contests"] if one["outcome"]["status"] != Status.COMPLETE]
     return handed_on({**record, "contests": contests})
+
+
+def _of_discipline(record: Mapping[str, Any]) -> list[object]:
+    return handed_on({**record, "contests": [one for one in record["contests"] if one["kind"] == Kind.JW]})
+
+
+_GOES_BY = {"plenary-discipline": _of_discipline, "plenary-committee": handed_on, "formal": handed_on}
 
 
 def follow_the_correction(folder: Path, record: Mapping[str, Any]) -> None:

@@ -22,8 +22,9 @@ def renumber(desk: Desk, contest: Contest, typist: str, change: Renumbering, kno
     entries = desk.log(contest, typist).renumber(change, known)
     said = {"contest": contest.id, "typist": typist, "number": change.number}
     ruled = {one.ballot for one in read_rulings(desk.election()).rulings if one.contest == contest.id}
-    if moved := sorted(number for number in ruled if number.isdecimal() and int(number) >= change.number):
+    if not change.turned and (
+        moved := sorted(number for number in ruled if number.isdecimal() and int(number) >= change.number)
+    ):
         said["ruled"] = moved
-    why = "typed_twice" if change.twice else "passed_over"
-    journal.append(desk.folder / OUT, [journal.Act("renumbered", {}, {**said, "why": why})])
+    journal.append(desk.folder / OUT, [journal.Act("renumbered", {}, {**said, "why": change.why})])
     return entries

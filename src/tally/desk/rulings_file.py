@@ -9,7 +9,8 @@ from typing import TYPE_CHECKING, Any
 from tally.ballots.rulings.rulings_file import FILE
 from tally.domain.message import say
 from tally.domain.problem import Problems, error, refuse
-from tally.records.atomic import write_atomically
+from tally.records.atomic import refuse_sealed, write_atomically
+from tally.records.vote_chain import OUT
 from tally.settings.toml_file import read_toml, toml_text
 
 if TYPE_CHECKING:
@@ -69,4 +70,5 @@ def _document(folder: Path) -> TOMLDocument:
 
 
 def _write(folder: Path, document: TOMLDocument) -> None:
+    refuse_sealed(folder / OUT)
     write_atomically(folder / FILE, document.as_string().encode("utf-8"))

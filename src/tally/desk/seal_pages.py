@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from tally.desk.announcement import last_record
+from tally.desk.announcement import last_record, to_confirm
 from tally.desk.answers import Answers, go_to, with_answers
 from tally.desk.outdated import count_again
 from tally.desk.typing_doubts import typing_doubts
@@ -44,7 +44,8 @@ class SealPages:
     def shown(self, request: Request) -> Response:
         """Show what sealing does and what is still open, or what it came to."""
         record, figures = last_record(self.desk.folder), sealing_figures(self.desk.folder / OUT)
-        said = ballots_changed(record, self.desk.folder) if record and not figures.get("manifest") else self._said
+        unsealed = record and not figures.get("manifest")
+        said = (*to_confirm(record), *ballots_changed(record, self.desk.folder)) if unsealed else self._said
         return self.pages.show("seal.html", figures=figures, problems=self.pages.problems(said))
 
     def seal(self, request: Request, answers: Answers) -> Response:

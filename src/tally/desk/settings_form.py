@@ -86,7 +86,7 @@ ATTENDANCE: Sequence[Question] = (
     Question("attendance.leave", say("请假"), "number", hint=say("可以不填")),
 )
 OF_A_CONTEST: Sequence[Question] = (
-    Question("seats", say("应选名额"), "number"),
+    Question("seats", say("应选名额"), "number", hint=say("照选票上印的；选不足而不再选的，不在这里改")),
     Question("writein_boxes", say("“另选他人”几栏"), "number", hint=say("不填：和应选名额一样多")),
     Question("withdrawn", say("退出的候选人"), "names", hint=say("withdrawn；几个人用顿号隔开")),
     Question("eligible", say("另选或退出，可以当选"), "names", hint=say("eligible；经核对、决定以后填")),
@@ -96,6 +96,12 @@ BALLOTS: Sequence[Question] = (
     Question("printed", say("印了"), "number", hint=say("可以不填")),
     Question("issued", say("发出"), "number"),
     Question("collected", say("收回"), "number", hint=say("开箱后人工清点的张数")),
+)
+REDUCED: Sequence[Question] = (
+    Question("reduce_seats.to", say("减少到几名"), "number", hint=say("这一次已经选出的人数；不减少的不填")),
+    Question("reduce_seats.by", say("谁决定的"), choices={"presidium": say("主席团"), "electors": say("选举人表决")}),
+    Question("reduce_seats.votes", say("同意的人数"), "number", hint=say("表决的要填")),
+    Question("reduce_seats.document", say("决定的文号"), hint=say("可以不填")),
 )
 
 
@@ -133,6 +139,7 @@ PAGES = (
     ),
     FormPage("present", say("到会"), [(say("清点有选举权的到会人数"), ATTENDANCE)], papers=["D7"]),
     FormPage("ballots", say("选票"), of_contests=BALLOTS, papers=["D8", "D9"]),
+    FormPage("reduce", say("减少应选名额"), of_contests=REDUCED),
 )
 
 
@@ -184,6 +191,9 @@ def take(document: TOMLDocument, questions: Sequence[Question], answers: Answers
             yield question, text
             continue
         _put(document, question.path.split("."), value)
+    for contest in document.get("contest", []):
+        if "to" not in contest.get("reduce_seats", ["to"]):  # without a number nothing is reduced
+            del contest["reduce_seats"]
 
 
 def number_in(text: str) -> int:
@@ -221,7 +231,7 @@ def _put(document: Any, steps: Sequence[str], value: object) -> None:
             table = table[int(step)]
         else:
             if step not in table:
-                table.add(step, tomlkit.table())
+                table.add(step, tomlkit.table() if table is document else tomlkit.inline_table())
             table = table[step]
     if value is None or value is False:
         table.pop(steps[-1], None)

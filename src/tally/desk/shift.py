@@ -18,6 +18,7 @@ T = TypeVar("T", bound=Hashable)
 # two ballots that differ, and must not be settled as such: a third one would be lost. But one that stays ahead to the
 # end has to explain three, since nothing after it tells.
 DIFFERS, ONE_MORE, AHEAD_AT_END = 10, 9, 20
+TELLING = 4  # differences that reading backwards must do away with, beyond one for each that it leaves
 WIDEST = 8  # ballots that one entry may be ahead of the other
 
 
@@ -70,6 +71,20 @@ def first_shift(first: Mapping[int, Hashable], second: Mapping[int, Hashable]) -
     while shift and shift.number <= min(ends) and not _differ(first.get(shift.number), second.get(shift.number)):
         shift = Shift(shift.longer, shift.number + 1)
     return shift
+
+
+def is_turned_over(first: Mapping[int, Hashable], second: Mapping[int, Hashable]) -> bool:
+    """Whether one typist took the pile from its other end, as it lies when each paper was laid on the one before:
+    both have all its numbers, and read backwards most of their differences go.
+
+    >>> [is_turned_over(dict(enumerate("abcdefgh", 1)), dict(enumerate(two, 1))) for two in ("hgfXdcba", "bcdefghi")]
+    [True, False]
+    """
+    if not first.keys() == second.keys() == {*range(1, len(first) + 1)}:
+        return False
+    forwards = sum(first[at] != second[at] for at in first)
+    backwards = sum(first[at] != second[len(first) + 1 - at] for at in first)
+    return forwards >= 2 * backwards + TELLING
 
 
 def stories(longer: Mapping[int, T], shorter: Mapping[int, T], number: int) -> tuple[dict[int, T], dict[int, T]]:

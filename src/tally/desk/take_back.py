@@ -10,6 +10,7 @@ from tally.desk.entries import Entries
 from tally.desk.entry_log import SUFFIX, EntryLog
 from tally.desk.other_computer import struck_there
 from tally.desk.renumbering import renumber
+from tally.desk.typed import Form
 from tally.desk.typing_doubts import disputed, note_disputes
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
@@ -79,7 +80,8 @@ def take_back(desk: Desk, name: str, content: bytes) -> TakenBack:
     theirs = Entries(name, log.signs).with_lines(content)
     if any(theirs.is_copy_of(desk.log(contest, other).read()) for other in TYPISTS.values() if other != typist):
         raise Problems([copied(contest)])
-    if theirs.ballots and theirs.form and not theirs.form.has_people_of(log.read().form):
+    here_form = log.read().form if log.read().ballots else Form.of(contest)
+    if theirs.ballots and theirs.form and not theirs.form.has_people_of(here_form):
         raise Problems([error("T844", name, say("是按另一份候选人名单录的"), say("核对两台电脑上的候选人名单"))])
     earlier = (EntryLog(home / ENTRIES / name, log.signs) for home in desk.folder.parents if (home / FILE).is_file())
     if any(theirs.is_copy_of(one.read()) for one in earlier):

@@ -34,6 +34,9 @@ def typing_doubts(desk: Desk) -> list[TypingDoubt]:
 
 def _of_contest(desk: Desk, contest: Contest) -> Iterator[TypingDoubt]:
     yield TypingDoubt("T613", contest.office, (*_overturned(desk, contest),))
+    yield TypingDoubt(
+        "T322", contest.office, () if desk.is_double(contest) else _by_two(desk.typed(contest, FIRST)), FIRST
+    )
     for typist in (FIRST, SECOND, SETTLED):
         entries = desk.typed(contest, typist)
         blank = sorted(number for number, line in entries.lines.items() if line in entries.left_blank)
@@ -46,6 +49,12 @@ def _of_contest(desk: Desk, contest: Contest) -> Iterator[TypingDoubt]:
         for problem in entries.problems:  # a line without a number has left a gap, which the count finds
             if isinstance(number := problem.found.values.get("number"), int):
                 yield TypingDoubt("T840", problem.place, (number,))
+
+
+def _by_two(entries: Entries) -> tuple[int, ...]:
+    """Return the stretch in which two pages took turns. One turn alone is a page that was left open."""
+    turns = [number for number, line in entries.lines.items() if line in entries.shared]
+    return (*sorted(one for one in entries.ballots if min(turns) <= one <= max(turns)),) if turns[1:] else ()
 
 
 def unlike_the_paper(folder: Path, contest: Contest) -> Message | None:

@@ -204,9 +204,10 @@ async function save() {
     localStorage.setItem(sentKey, JSON.stringify({ number, slip, replace }));
     const answer = await post(form.ballots, { ...sent, number, renumbered: form.renumbered });
     if (answer.taken && (replace || form.pair)) return overtaken(answer);
+    if (answer.taken) sent.shared = answer.renumbered === form.renumbered;
     if (answer.taken) [number, form.renumbered] = [answer.next, answer.renumbered]; // another page is typing too: this paper is the next one
     else if (answer.saved) {
-      if (answer.saved !== sent.number) note = said("moved", { number: answer.saved });
+      if (answer.saved !== sent.number) note = said(sent.shared ? "moved" : "shifted", { number: answer.saved });
       return next(answer);
     } else {
       failed = why(answer);

@@ -80,7 +80,9 @@ def _sheets(election: Election) -> Iterator[Table]:
         with suppress(Problems, OSError):  # a list in a text
             book, small = open_workbook(election.folder / name, name), (election.folder / name).stat().st_size <= _SMALL
             sheets = (one for one in book.sheet_names[:_SHEETS] if small or one in offices or _leaving(one))
-            yield from (table for table in map(book.table, sheets) if table.visible)
+            for sheet in sheets:
+                with suppress(Problems):  # one that is no list must not hide the next
+                    yield from [table] if (table := book.table(sheet)).visible else ()
 
 
 def _names(table: Table, people: set[str]) -> _Cells:

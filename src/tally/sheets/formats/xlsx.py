@@ -29,6 +29,7 @@ if TYPE_CHECKING:
 
 LARGE_SHEET, LARGE_GRID = 16 << 20, 200_000  # bytes of XML, cells
 MOST_TABLE_CELLS = 2_000_000
+MOST_TABLE_ROWS = 1 << 16  # of a list that is mostly empty rows: as far as a stray key reaches in an old workbook
 
 
 class Spreadsheet:
@@ -57,9 +58,14 @@ class Spreadsheet:
         """Return a small sheet as rows of texts (T310 when it is not small)."""
         part = self._part(sheet)
         scan = self._scan(part, MOST_TABLE_CELLS)
-        rows = tuple(tuple(map(cell_text, row)) for row in self._values(sheet))
-        refuse_long_texts(self.shown, sheet, (text for row in rows for text in row))
-        if scan.odd or scan.values != sum(text != "" for row in rows for text in row):
+        if scan.rows > max(MOST_TABLE_ROWS, scan.values):
+            raise too_far(self.shown, sheet, scan.rows, scan.columns)
+        values = self._values(sheet)
+        nothing, empty = ([""] * len(values[0]), ("",) * len(values[0])) if values else ([], ())
+        rows = tuple(empty if row == nothing else tuple(map(cell_text, row)) for row in values)
+        texts = [text for row in rows if row is not empty for text in row if text]
+        refuse_long_texts(self.shown, sheet, texts)
+        if scan.odd or scan.values != len(texts):
             self._package.check_cells(part, scan)
         return replace(table_as_seen(self.shown, sheet, rows, scan), visible=part.visible)
 

@@ -34,7 +34,7 @@ from tally.ballots.team_column import teams_of
 from tally.ballots.traces.filled_down import MOST, told_of_filling
 from tally.ballots.traces.number_order import put_back, said_by_number
 from tally.ballots.traces.skipped_cells import behind_two_signs, skipped_cells
-from tally.ballots.traces.untouched_rows import approving_unticked, untouched_rows, without_idle_signs
+from tally.ballots.traces.untouched_rows import approving_unticked, untouched_rows, without_idle_signs, without_nobodies
 from tally.ballots.traces.untyped_column import told_of_untyped
 from tally.ballots.unsigned_names import unprovided
 from tally.ballots.written_cells import (
@@ -103,10 +103,11 @@ def read_matrix(
     headings, problems = read_headings(grid, contest)
     if headings is None:
         return Sheet(None, tuple(problems))
+    grid, nobodies = without_nobodies(grid, headings, method.legend)
     grid, people = without_idle_signs(grid, headings, method.legend), headings.candidates
     blank = grid.blank()
     rows, remarks = ballot_rows(grid, headings, blank, stretch=stretch)
-    problems += remarks
+    problems += nobodies + remarks
     alone = not len(rows) and headings.number is not None  # then ballots may be above in whatever signs
     reads = bool if alone else lambda text: is_mark(text, method)
     problems += ballots_above(grid, headings.row, headings.number, people, reads)

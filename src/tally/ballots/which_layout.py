@@ -17,7 +17,7 @@ from tally.ballots.layouts.table import matrix
 from tally.ballots.layouts.tallies.tally_sheet import tally_sheet
 from tally.ballots.layouts.three_columns import three_columns
 from tally.ballots.layouts.whole_tables import whole_tables
-from tally.ballots.noes import without_noes
+from tally.ballots.not_void import without_noes
 from tally.ballots.office_prefixes import without_needless_offices
 from tally.ballots.tall_ballots import names_gathered, one_row_each
 from tally.ballots.write_in_boxes import with_boxes

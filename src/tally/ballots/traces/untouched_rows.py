@@ -16,9 +16,10 @@ from tally.ballots.headings import Headings
 from tally.ballots.written_cells import Flags, Rows, filled
 from tally.domain.legend import DITTO, EMPTY_BOXES, UNTICKED, Legend, Mark, fold
 from tally.domain.message import say
-from tally.domain.problem import Problem, error, warning
+from tally.domain.problem import Problem, error, info, warning
 from tally.sheets.grid import Grid
 
+_NOBODY = ("无", "没有", "(无)")
 _FEW = 3  # candidates, all of whom an elector may well oppose; ballots, all of which may be blank
 
 
@@ -40,6 +41,19 @@ def without_idle_signs(grid: Grid, headings: Headings, legend: Legend) -> Grid:
     for name, sign in signs.items():
         codes[sign, grid.among(idle)[codes[sign]] & grid.blank()[codes[name]]] = 0
     return replace(grid, codes=codes)
+
+
+def without_nobodies(grid: Grid, headings: Headings, legend: Legend) -> tuple[Grid, list[Problem]]:
+    """Return the sheet without 无 where nobody is written in, and say so (T320); a row with nothing else is then still
+    one that nobody typed. Not where 无 is the typists' sign for a mark: that row may be one column too far."""
+    boxes = [*headings.names.values(), *headings.signs.values()]
+    used = grid.used(*(grid.codes[at] for at in boxes)) if boxes else ()
+    words = [code for code in used if (text := fold(grid.texts[code])) in _NOBODY and text not in legend.meanings]
+    if not words:
+        return grid, []
+    codes = grid.codes.copy()
+    codes[boxes] *= ~grid.among(words)[codes[boxes]]
+    return replace(grid, codes=codes), [info("T320", grid.place(), say("另选他人一列里的“无”，当作没有另选他人"))]
 
 
 def untouched_rows(grid: Grid, headings: Headings, rows: Rows, legend: Legend) -> list[Problem]:

@@ -134,6 +134,7 @@ class Batch:
     nth: npt.NDArray[np.int64] | None = None
     skipped: tuple[tuple[int, int], ...] = ()
     moved_up: tuple[tuple[int, int], ...] = ()  # ballots and candidates behind several signs in a cell
+    cut_short: tuple[int, ...] = ()  # ballots whose row goes on with another contest, and ends one cell early
     teams: tuple[str, ...] = ()
     numbered_by_formula: bool = False
 
@@ -151,6 +152,7 @@ class Batch:
             nth=None if self.nth is None else self.nth[ballots],
             skipped=(),
             moved_up=(),
+            cut_short=(),
             teams=(),
         )
 

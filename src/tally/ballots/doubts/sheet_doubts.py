@@ -21,6 +21,7 @@ from tally.ballots.doubts.misplaced_names import misplaced_names, two_names
 from tally.ballots.doubts.passed_over import of_another_committee, passed_over
 from tally.ballots.doubts.running_numbers import copied_with_their_numbers, deleted_with_their_numbers, perhaps_retyped
 from tally.ballots.doubts.set_apart import set_apart
+from tally.ballots.doubts.slid_rows import slid_rows, with_short_rows
 from tally.ballots.doubts.struck_elsewhere import struck_elsewhere
 from tally.ballots.hand_spellings import ELECTED
 from tally.ballots.heaps.equal_ballots import left_empty
@@ -106,9 +107,9 @@ def look_over(sheet: ReadSheet, reading: Reading, *, summed: bool) -> None:
             meant_for_both(sheet.whole, sheet.tables(piles), piles) if sheet.election.contests[1:] else ()
         )
         if piles[1:] and all(one.code not in ("T876", "T883") for one in reading.problems[sheet.first_problem :]):
-            from tally.ballots.doubts.slid_rows import slid_rows
-
             reading.problems += slid_rows(sheet.grid, piles)
+        if len(piles) == len(own) > 1:
+            reading.piles[sheet.first_pile :] = with_short_rows(piles)
         reading.senders += senders_of(from_its_headings(sheet.grid), (pile.contest.id for pile in piles))
     if len({part.contest.id for part in sheet.parts}) == 1 and own and not sheet.exported:
         said = {one.found.template for one in reading.problems[sheet.first_problem :]}

@@ -7,6 +7,7 @@ committee's marks have moved too, and nothing is missing there to show it.
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from itertools import groupby
 from math import comb
 
@@ -15,7 +16,10 @@ import numpy as np
 from tally.ballots.ballot_numbers import in_short
 from tally.ballots.remarks import Pile
 from tally.ballots.traces.filled_down import MOST, ONCE_IN, is_sorted
+from tally.ballots.traces.filled_rows import is_a_habit
 from tally.ballots.traces.number_order import is_sorted_by_marks
+from tally.domain.ballot import Batch
+from tally.domain.legend import Mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.sheets.grid import Grid
@@ -46,6 +50,24 @@ def slid_rows(sheet: Grid, piles: Sequence[Pile]) -> Iterator[Problem]:
             )
             remedy = say("对照这几张选票；录错的改正，没有错的不用改")
             yield warning("T883", sheet.place(int(rows[run[0]]), columns[end]), found, remedy)
+
+
+def with_short_rows(piles: Sequence[Pile]) -> list[Batch]:
+    """Return a sheet's piles; where two share their rows, the left one knows which of these end one cell early."""
+    batches = [pile.batch for pile in piles]
+    if len(piles) != 2 or any(pile.across or pile.batch.origin is None for pile in piles):
+        return batches
+    lines = [pile.batch.lines_of(pile.contest.candidates[0].key) for pile in piles]
+    if not 0 < len(lines[0]) <= MOST or not np.array_equal(lines[0], lines[1]):
+        return batches
+    columns = [[one.batch.cell(0, who.key)[1] or 0 for who in one.contest.candidates] for one in piles]
+    empty = (np.concatenate([one.marks for one in batches]) == Mark.ABSTAIN)[np.argsort(np.concatenate(columns))]
+    empty &= ~empty.all(axis=0)
+    short = empty[-1] & (empty.sum(axis=0) == 1)
+    if is_a_habit(short, empty[1:-1], batches[0].first_of_rows()):
+        left = int(max(columns[0]) > max(columns[1]))
+        batches[left] = replace(batches[left], cut_short=(*np.flatnonzero(short).tolist(),))
+    return batches
 
 
 def _is_mixed_row(pile: Pile) -> bool:

@@ -133,7 +133,7 @@ def test_only_the_votes_that_go_by_a_corrected_committee_are_put_aside(
     assert [vote in page.inner_text("main") for vote in ("再次投票", "第一次全体会议")] == [False, True]
     page.get_by_role("button", name="照新的结果准备").click()
     page.get_by_role("button", name="再次投票").click()
-    page.get_by_text("人数是照上一次投票写的").wait_for()
+    page.get_by_text("人数起初是照上一次投票写的").wait_for()
     started.stop(signal.SIGTERM)  # and with it the revote's desk
     votes = sorted(
         path.parent.relative_to(desk.folder / "next").as_posix() for path in desk.folder.glob("next/**/*.toml")

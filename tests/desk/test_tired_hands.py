@@ -70,7 +70,7 @@ def test_the_second_typist_takes_the_pile_from_its_other_end(tmp_path: Path, sta
     desk = a_town(tmp_path, *VARIED)
     type_in(desk, *("○○○×", "○○×_", *VARIED[7::-1]), typist=SECOND)
     page.goto(start(desk.folder).addresses["desk"])
-    assert "正好相反" not in press(page, "compare", "把录入员乙的次序倒过来")
+    assert "次序相反" not in press(page, "compare", "把录入员乙的次序倒过来")
     again = Desk(desk.folder)
     assert again.differing(again.election().contests[0]) == [9]
     assert "倒着录" in tally("journal", "--verbose", cwd=desk.folder).out
@@ -192,8 +192,28 @@ def test_a_changed_list_keeps_its_gaps_and_the_line_through_a_name(tmp_path: Pat
     sent = {f"0.{row}.0": name for row, name in enumerate(("", *NAMES[1:], "钱夏至", "孙小寒"))}
     write_people(tmp_path, [{"candidates": "c.xlsx#S"}], sent)
     cells = [(cell.value, bool(cell.font.strike)) for (cell,) in load_workbook(path)["S"]["A2:A7"]]
-    assert [name for name, _ in cells] == [*NAMES[1:], "钱夏至", None, "孙小寒"]
+    assert [name for name, _ in cells] == [*NAMES[1:], "孙小寒", None, "钱夏至"]
     assert [name for name, struck in cells if struck] == [NAMES[2]]
+
+
+def test_a_person_typed_over_a_merged_note(tmp_path: Path) -> None:
+    path = a_workbook(tmp_path / "c.xlsx", {"S": [("序号", "姓名"), (1, "甲一"), (), ("注：按姓氏笔画",)]})
+    book = load_workbook(path)
+    book["S"].merge_cells("A4:B4")
+    book.save(path)
+    write_people(tmp_path, [{"candidates": "c.xlsx#S"}], {"0.0.0": "1", "0.0.1": "甲一", "0.1.0": "2", "0.1.1": "乙二"})
+    assert load_workbook(path)["S"]["B4"].value == "乙二"
+
+
+def test_the_last_paper_is_the_one_that_was_passed_over(tmp_path: Path, start: Start, page: Any) -> None:
+    desk = a_town(tmp_path, *VARIED[:9])
+    contest = desk.election().contests[0]
+    page.goto(start(desk.folder).entry("committee"))
+    wait_for(page, "next", 10)
+    desk.log(contest, FIRST).renumber(Renumbering(3, twice=False))
+    type_ballot(page, 9, ["1", "Enter"])
+    page.get_by_text("录完了").wait_for()
+    assert sorted(desk.typed(contest, FIRST).ballots) == [*range(1, 11)]
 
 
 def test_the_paper_in_the_hand_does_not_fall_into_a_gap(tmp_path: Path, start: Start, page: Any) -> None:

@@ -42,9 +42,10 @@ def has_open_seats(record: Mapping[str, Any]) -> bool:
 
 
 def to_confirm(record: Mapping[str, Any]) -> list[Problem]:
-    """Return who is elected under a reservation that people lift on the page of settings (T412, T444)."""
+    """Return whom this vote has elected under a reservation that people lift on its page of settings (T412, T444)."""
     remedy = say("经核对、决定以后，在“设置”页填“可以当选”（eligible）或“不能当选”，重新计票，再封存")
-    return [replace(one, remedy=remedy) for one in before_the_next_vote(record, plenary=False)] if record else []
+    own = {**record, "votes_before": ()}
+    return [replace(one, remedy=remedy) for one in before_the_next_vote(own, plenary=False)] if record else []
 
 
 def reported(desk: Desk) -> dict[str, bool]:

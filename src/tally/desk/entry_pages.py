@@ -137,9 +137,11 @@ class EntryPages:
                               settles=settles, shared=sent.get("shared") is True)  # fmt: skip
         except NumberTakenError:
             now = log.read()
-            # The paper in the hand follows the one typed before it, wherever that has moved; not into a gap above.
+            # The paper in the hand follows the one typed before it, wherever that has moved; into a gap above it
+            # goes only at the end of the pile.
+            most = None if known == now.renumbered else contest.collected
             before = max((number for number in now.ballots if number < ballot.number), default=0)
-            next_ = now.free(ballot.number if known == now.renumbered else None if again else before)
+            next_ = now.free(ballot.number if known == now.renumbered else None if again else before, most=most)
             return JSONResponse({"taken": ballot.number, "next": next_, "renumbered": now.renumbered}, 409)
         self.pages.changed()
         next_ = entries.free(ballot.number, most=contest.collected)

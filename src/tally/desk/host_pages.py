@@ -23,7 +23,7 @@ from tally.documents.sources import OUT
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems, error, refuse
 from tally.folder.election import FILE
-from tally.records.atomic import refuse_sealed, write_atomically
+from tally.records.atomic import SEAL, refuse_sealed, write_atomically
 from tally.rules.candidate_surplus import contest_surplus
 from tally.rules.meeting import contest_quorum, election_quorum, voted, without_quorum
 from tally.rules.rulebook import rule_book
@@ -76,9 +76,11 @@ class HostPages:
             return self.pages.show("mend.html", problems=self.pages.problems(problems.problems))
         following = next((step for step in found if not step.done), None)
         election, record = self.desk.election(), last_record(self.desk.folder)
+        waiting = [] if (self.desk.folder / OUT / SEAL).exists() else to_confirm(record)
+        carried_over = bool(election.previous and not found[2].done)  # until the ballots are back
         return self.pages.show("today.html", steps=found, following=following, election=election,
-                               again=has_open_seats(record), unconfirmed=self.pages.problems(to_confirm(record)),
-                               carried_over=bool(election.previous and not record), **reported(self.desk))  # fmt: skip
+                               again=has_open_seats(record), unconfirmed=self.pages.problems(waiting),
+                               carried_over=carried_over, **reported(self.desk))  # fmt: skip
 
     def new(self, request: Request, answers: Answers) -> Response:
         """Make the folder of a new election, as `tally init` does."""

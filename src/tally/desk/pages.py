@@ -26,7 +26,7 @@ BEAT = 1.0  # seconds between two looks at the files, and five at whether the de
 
 
 MENDED_ON = (("attendance", "present"), ("collected", "ballots"), ("issued", "ballots"), ("printed", "ballots"),
-             ("candidates.xlsx", "people"), ("election.toml", "settings"))  # fmt: skip
+             ("reduce_seats", "reduce"), ("candidates.xlsx", "people"), ("election.toml", "settings"))  # fmt: skip
 
 
 def mended_on(place: str) -> str:

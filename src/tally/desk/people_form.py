@@ -90,20 +90,29 @@ def write_people(folder: Path, contests: Sequence[Mapping[str, Any]], answers: A
 
 def _put(sheet: Worksheet, head: int, sent: Sequence[Mapping[int, str]]) -> None:
     """Write rows where people stand, and further ones below. Whoever moves up keeps their looks: a line through a
-    name must not fall on the next one."""
+    name must not fall on the next one. What stands below a gap, as a signature does, stays there."""
     rows = enumerate(sheet.iter_rows(min_row=head + 1), start=head + 1)
     taken = {number: row for number, row in rows if any(cell.value for cell in row)}
-    looks: dict[tuple[str, ...], list[tuple[Any, Any]]] = {
-        (*filter(None, (_text(cell.value) for cell in row)),): [(copy(cell.font), copy(cell.fill)) for cell in row]
-        for row in taken.values()
+    was = {(*filter(None, (_text(cell.value) for cell in row)),): number for number, row in taken.items()}
+    looks: dict[int, list[tuple[Any, Any]]] = {
+        number: [(copy(cell.font), copy(cell.fill)) for cell in row] for number, row in taken.items()
     }
-    for number, cells in zip(chain(taken, count(max(taken, default=head) + 1)), sent, strict=False):
+    origins = [was.pop((*filter(None, cells.values()),), 0) for cells in sent]
+    gap = next(number for number in count(min(taken, default=0)) if number not in taken)
+    staying = {number for number in origins if number > gap}
+    free = chain((number for number in taken if number not in staying), count(max(taken, default=head) + 1))
+    for cells, origin in zip(sent, origins, strict=True):
+        number = origin if origin in staying else next(free)
+        for area in [
+            area for area in sheet.merged_cells.ranges if number != origin and area.min_row == number == area.max_row
+        ]:
+            sheet.unmerge_cells(area.coord)  # a note across the row is written over
         for column, text in cells.items():
             cell = sheet.cell(number, column + 1)
             if _text(cell.value) != text:
                 cell.value = text or None
                 keep_text(cell)
-        for column, (font, fill) in enumerate(looks.get((*filter(None, cells.values()),), ()), start=1):
+        for column, (font, fill) in enumerate(looks.get(origin, ()), start=1):
             sheet.cell(number, column).font, sheet.cell(number, column).fill = font, fill
 
 

@@ -192,7 +192,7 @@ def take(document: TOMLDocument, questions: Sequence[Question], answers: Answers
             continue
         _put(document, question.path.split("."), value)
     for contest in document.get("contest", []):
-        if "to" not in contest.get("reduce_seats", ["to"]):  # without a number nothing is reduced
+        if isinstance(reduced := contest.get("reduce_seats"), Mapping) and "to" not in reduced:  # to no number
             del contest["reduce_seats"]
 
 

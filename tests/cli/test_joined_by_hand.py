@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import subprocess
+import sys
 from collections.abc import Sequence
 from pathlib import Path
 
@@ -63,6 +65,39 @@ def test_nobody_written_in(nobody: tuple[str, str], turned: bool, tmp_path: Path
     rows = ballot_rows([*((*ballot, *nobody) for ballot in TEN[:9]), (*"×○○_", "钱夏至", "○")])
     run = counted(a_folder(tmp_path), [*zip(*rows, strict=True)] if turned else rows)
     assert (votes(run), [one["name"] for one in run.json["contests"][0]["write_ins"]]) == (VOTES, ["钱夏至"])
+
+
+def test_nobody_is_nobody_to_the_script_that_counts_again(tmp_path: Path) -> None:
+    counted(a_folder(tmp_path), ballot_rows([(*ballot, "无") for ballot in TEN]))
+    assert subprocess.run([sys.executable, tmp_path / "out" / "recount.py"], check=False).returncode == 0
+
+
+def test_nobody_under_a_candidate_of_the_next_table(tmp_path: Path) -> None:
+    other = '[[contest]]\nid = "discipline"\noffice = "纪委委员"\nseats = 1\ncandidates = "纪委.xlsx#S"\n'
+    a_workbook(a_folder(tmp_path, extra=other) / "纪委.xlsx", {"S": [("姓名",), ("戊五",), ("己六",)]})
+    upper = ballot_rows(["○×"] * 10, ("票号", "戊五", "己六", "另选他人"))
+    a_workbook(tmp_path / "b.xlsx", {"S": [*upper, (), *ballot_rows([*TEN[:9], "×○无○"])]})
+    assert "T339" in tally("count", "b.xlsx", "--json", cwd=tmp_path).codes
+
+
+@pytest.mark.parametrize("line", ["制表 2027年1月4日", "审核 柳青青2027.1.4", "第1组 录入"])
+def test_a_signature_with_a_figure(line: str, tmp_path: Path) -> None:
+    assert tally("verify-margin", "--json", cwd=a_folder(tmp_path, names=(*NAMES, line))).json[0]["candidates"] == 4
+
+
+def test_running_totals_are_not_added_up(tmp_path: Path) -> None:
+    ballots = ["○○○×", "○○×○", "○○×○", "○○○×", "○○×○", "○○○×", "○○○×", "○○○×", "×○○○", "○×○○"] * 3
+    head, *rows = ballot_rows(ballots)
+    for end in (30, 20, 10):
+        rows.insert(end, ("累计", *(sum(one[at] == "○" for one in ballots[:end]) for at in range(4))))
+    assert said(counted(a_folder(tmp_path, present=30), [head, *rows])) - {"T322"} == set()
+
+
+def test_a_title_over_a_table_to_the_right_is_no_candidate(tmp_path: Path) -> None:
+    table = [("得票统计",), ("姓名", "得票"), *zip(NAMES, VOTES, strict=True), *[()] * 5]
+    rows = [(*row[:5], "", *beside) for row, beside in zip((HEAD, *ROWS), table, strict=True)]
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": rows})
+    assert votes(tally("count", "b.xlsx", "--seats=3", "--json", cwd=tmp_path)) == VOTES
 
 
 def test_nobody_filled_down_makes_no_ballot_of_an_untyped_row(tmp_path: Path) -> None:

@@ -21,8 +21,7 @@ def of_the_last(folder: Path, heading: str, usual: Sequence[object], last: objec
     """Return what proving the margin says of a list with one more column."""
     rows = [("姓名", heading), *zip(SIX, (*usual, last), strict=True)]
     a_workbook(a_folder(folder, seats=5) / "candidates.xlsx", {"党委委员": rows})
-    run = tally("verify-margin", cwd=folder)
-    return run.err + run.account
+    return tally("verify-margin", cwd=folder).err
 
 
 @pytest.mark.parametrize("remark", ["本人不愿当候选人", "请辞候选人", "仅作为纪委委员候选人", "候补候选人", "备选人选"])
@@ -107,6 +106,40 @@ def test_a_remark_is_not_crowded_out_by_rows_of_figures(tmp_path: Path) -> None:
 
 
 def test_a_wide_line_above_the_rulings(tmp_path: Path) -> None:
-    rulings = [("无效票", 2, 5, 7), ("选票类别", "票号", "列", "认定为", "裁定人", "理由")]
+    rulings = [("无效票", 2, 5, 7), ("选票类别", "票号", "列", "认定为", "裁定人", "理由", "", "丙三的要减5")]
     a_workbook(a_folder(tmp_path) / "b.xlsx", {"党委委员": ballot_rows(TEN), "裁定": rulings})
-    assert "无效票 2 5 7" in tally("count", "b.xlsx", cwd=tmp_path).account
+    assert "“无效票 2 5 7”、“丙三的要减5”" in tally("count", "b.xlsx", cwd=tmp_path).account
+
+
+def test_who_voted_how_stays_off_the_screen(tmp_path: Path) -> None:
+    voters = [(f"{surname}建{given}", "甲一", 1) for surname in "赵钱孙李周吴郑" for given in "国华军平"]
+    a_workbook(
+        a_folder(tmp_path) / "b.xlsx", {"党委委员": ballot_rows(TEN), "问卷": [("姓名", "赞成谁", "号"), *voters]}
+    )
+    assert "赵建" not in tally("count", "b.xlsx", "--verbose", cwd=tmp_path).account
+
+
+def test_a_label_in_a_table_to_the_right(tmp_path: Path) -> None:
+    table = [("姓名", "得票"), *zip(NAMES, (9, 10, 7, 3), strict=True), ("未录票数", 40), *[()] * 5]
+    rows = [(*row, "", *beside) for row, beside in zip(ballot_rows(TEN), table, strict=True)]
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": rows})
+    assert "“未录票数 40”" in tally("count", "b.xlsx", "--seats=3", cwd=tmp_path).account
+
+
+@pytest.mark.parametrize(
+    ("remark", "warned"), [("抽出交监票组", True), ("已录在二组", True), ("有记号，见第2页", True), ("交通支部", False)]
+)
+def test_a_remark_that_only_ends_like_a_team(remark: str, warned: bool, tmp_path: Path) -> None:
+    a_workbook(a_folder(tmp_path) / "b.xlsx", {"党委委员": ballot_rows([(*TEN[0], *"___", remark), *TEN[1:]])})
+    assert ("T885" in tally("count", "b.xlsx", cwd=tmp_path).err) is warned
+
+
+@pytest.mark.parametrize(("last", "shown"), [("", True), ("副镇长候选人", True), ("副书记候选人", False)])
+def test_the_one_who_is_not_called_a_candidate(last: str, shown: bool, tmp_path: Path) -> None:
+    assert ("“己六 " in of_the_last(tmp_path, "备注", ["正式候选人"] * 5, last)) is shown
+
+
+@pytest.mark.parametrize(("title", "shown"), [("党委委员候选人及候补人选名单", True), ("党委委员候选人名单", False)])
+def test_a_title_that_takes_in_others(title: str, shown: bool, tmp_path: Path) -> None:
+    a_workbook(a_folder(tmp_path) / "candidates.xlsx", {"党委委员": [(title,), ("姓名",), *zip(NAMES)]})
+    assert (title in tally("verify-margin", cwd=tmp_path).err) is shown

@@ -58,6 +58,7 @@ def test_somebody_tied_who_has_withdrawn(more: str, said: bool, tmp_path: Path) 
         ("留党查看", True),
         ("2015年留党察看一年，2016年恢复党员权利", False),
         ("2019年受警告处分", False),
+        ("安全生产零死亡先进个人", False),
         ("未受过留党察看以上处分", False),
     ],
 )

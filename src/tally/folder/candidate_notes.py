@@ -14,7 +14,7 @@ from itertools import accumulate
 from tally.domain.legend import DITTO
 from tally.domain.people import Candidate
 from tally.domain.regex import regex
-from tally.folder.bars import SURE, bar, surely_bars
+from tally.folder.bars import bar, surely_bars
 from tally.folder.columns import Row
 from tally.folder.side_notes import side_notes
 from tally.names.brackets import describes
@@ -241,7 +241,7 @@ def _on_probation(awards: str) -> list[str]:
     [['留党查看'], [], []]
     """
     words = "" if re.search("恢复|解除|期满|撤销处分", awards) else bar(awards)
-    return [words] if SURE.fullmatch(words) else []
+    return [words] if re.fullmatch("留党.看|留察|开除党籍|留置", words) else []
 
 
 def _affirms(text: str) -> bool:

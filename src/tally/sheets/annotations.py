@@ -71,7 +71,7 @@ _SIGNED_OFF = regex(  # 落款: who has made a list, and in which month
     r"|(中共|中国共产党)?\w{1,12}([乡镇]|街道)(党工?委|委员会))?"
     rf"({_NUMBER}年{_NUMBER}月({_NUMBER}日)?)?"
 )
-_WHO = r"[^\s\d]{2,12}"  # 61 复核 may be a ballot
+_WHO = r"(?!\D{0,3}\d{1,3}(-\d+)?[号张票]*(\s|$))\S{2,12}"  # 61 复核 may be a ballot
 _MADE_BY = regex(  # only the space, or the length, tells it from a name
     rf"{_WHO}\s+(制|制表|填表|录入|整理|记录|核对|复核|审核)|({WORK}|{OTHER_WORK})\s+{_WHO}|[^\s\d]{{2,4}}\s*代[填录签]"
 )

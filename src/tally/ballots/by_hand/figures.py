@@ -112,7 +112,9 @@ def teams_together(noted: Sequence[Noted]) -> Iterator[Noted]:
     """Yield the sums of what seem to be teams' figures: columns headed by a team each, or lists under one heading,
     be it in several sheets. The greatest of these may be their sum already."""
     alike: dict[str, list[Noted]] = defaultdict(list)
-    for one in (one for one in noted if one.figures and not (one.heading in VOTES and one.kind in WITHHELD)):
+    last = {(one.grid.place(), one.heading): one for one in noted}  # a running total holds those above it
+    final = (one for one in noted if "累计" not in one.heading or last[one.grid.place(), one.heading] is one)
+    for one in (one for one in final if one.figures and not (one.heading in VOTES and one.kind in WITHHELD)):
         # 赞成（正） has the votes of 赞成 once more.
         own = f" {one.heading}" + "正" * bool(IN_STROKES.search(one.grid.text(*one.cell)))
         alike["" if _TEAM.fullmatch(re.sub("[合小共]计$", "", one.heading)) else own].append(one)

@@ -54,8 +54,11 @@ _OF_THE_COVER = regex(
     r"(录入|复核|监票)人：|第\W*\w?\W*份录入\W*共\W*\w?\W*份|选票类别|应[选到]|候选人|实到|发出|收回|已录入|[有无]效|核对|相符|一致"
     r"|不?赞成|弃权|\W*(（空白）)?\W*"
 )
-_A_TITLE = regex("(?s)(?!.*(初步|考察|草案|讨论稿)).*名单")  # of the list itself, and not of one that came before it
-_OF_VOTES = regex("得票|赞成")
+_A_TITLE = regex(
+    "(?s)(?!.*(初步|考察|草案|讨论稿|推荐|[候替递]补|备选|[镇乡]长|主席)).*名单"
+)  # of the list itself, and not of one that came before it
+_OF_VOTES = regex("(?!.*(提交|是否赞成)).*(得票|赞成)")
+_LEADS = regex("(党委)?副?书记|纪委书记|.*[差等]额")  # remarks of those who stand like all others
 _A_LABEL = 4  # characters of a sheet's name, as 纪委委员
 _UNNAMED = regex(r"(?i)(sheet|工作表) ?\d+( \(\d+\))?|WpsReserved_\w+")
 _A_PICTURE = "[图片或图形]"
@@ -88,7 +91,7 @@ def whole_sheet(grid: Grid, own: Sequence[str], *, a_list: bool = False) -> Iter
         yield from _notes(grid, (*map(quoted_line, added), *_beside_cells(grid, private=False)), own)
     elif grid.visible and (lines := [*filter(None, map(quoted_line, rows))]):
         heading = next((line for line in lines[:_HEADINGS] if "姓名" in line or "提交" in line), "")
-        private = bool(heading) and not _OF_VOTES.search(heading) and len(lines) > 2 * _FEW  # the hall may see it
+        private = bool(heading) and len(lines) > 2 * _FEW and not _sums_up(heading, rows, own)  # the hall may see it
         times = Counter(line.lstrip(_NUMBERED) for line in lines)
         lines = [heading] if private else sorted(lines, key=lambda line: times[line.lstrip(_NUMBERED)])
         odd = (
@@ -107,6 +110,14 @@ def whole_sheet(grid: Grid, own: Sequence[str], *, a_list: bool = False) -> Iter
         yield Unused(grid.place(), over, len(over))
     elif not rows and len(grid.sheet) > _A_LABEL and not _UNNAMED.fullmatch(grid.sheet):  # a note on an empty tab
         yield Unused(grid.file, (quoted_line([grid.sheet]),), 1)
+
+
+def _sums_up(heading: str, rows: Sequence[Sequence[str]], own: Sequence[str]) -> bool:
+    """Whether a sheet is of the candidates' votes, and no list of who has voted how: few other people stand in it."""
+    people = {*map(name_key, own)}
+    theirs = sum(not people.isdisjoint(map(name_key, texts)) and any(map(str.isdecimal, texts)) for texts in rows)
+    others = sum(any(is_likely_name(text) and name_key(text) not in people for text in texts) for texts in rows)
+    return others < theirs and _OF_VOTES.match(heading) is not None
 
 
 def _beside_cells(grid: Grid, *, private: bool) -> Iterator[str]:
@@ -178,6 +189,10 @@ def _round_the_tables(grid: Grid, piles: Sequence[Pile], own: Sequence[str]) -> 
                 around[at] *= grid.told(lambda text: text not in HINTS)[around[at]]
             elif kind_of(heading) not in ("person", "contest", "number", "remark"):  # these say where a mark belongs
                 yield from _column(grid, grid.place(), heading, codes[at, lines])
+            elif not codes[int(abreast.argmax()) : at].any(axis=1).all():  # behind a gap, of a table of votes
+                labels = grid.told(lambda text: name_key(text) not in names and not is_likely_name(text))
+                labelled = np.flatnonzero(lines & (labels & ~grid.blank())[codes[at]])[:_KEPT]
+                notes += (quoted_line(_texts(grid, codes[at:, row])) for row in labelled)
     for at in _ends(np.flatnonzero(around.any(axis=0))):
         row, texts = int(others[at]), _texts(grid, around[:, at])
         heads = _are_headings(texts, names) or (row == first - 1 and around[read, at].all())
@@ -235,7 +250,7 @@ def beside_rulings(grid: Grid) -> Iterator[Unused]:
                 yield from _column(grid, grid.place(), heading, grid.codes[at, row + 1 :])
         lines = {at: _texts(grid, grid.codes[:, at]) for at in _ends(np.arange(grid.rows))}
         lone = (texts for at, texts in lines.items() if at < row or len(texts) <= 2)
-        asides = ([text] for text in grid.row_texts(row) if len(text) > 2 * _A_LABEL)
+        asides = ([text] for text in grid.row_texts(row) if len(text) > _A_LABEL and text not in known)
         yield from _notes(grid, map(quoted_line, (*lone, *asides)), ())
 
 
@@ -255,9 +270,12 @@ def beside_candidates(election: Election) -> Iterator[Unused]:
                 notes = (texts for texts in apart if 0 < len(texts) <= 2 and not _A_TITLE.fullmatch(texts[-1]))
                 lines = (quoted_line(texts) for texts in notes if not is_likely_name(texts[-1]))  # of another vote
                 undoing = (line for line in _undoing(texts for texts in apart if texts[2:]) if "票" in line)
+                boxes = () if len(apart) < len(rows) else _undoing([[*grid.shapes.values()]])  # on the list: T808
                 if NUMBER_HEADING not in grid.texts:
                     yield from (
-                        _notes(grid, (*undoing, *lines, *_singled_out(grid, people, told)), own) if grid.visible else ()
+                        _notes(grid, (*undoing, *lines, *_singled_out(grid, people, told), *boxes), own)
+                        if grid.visible
+                        else ()
                     )
                 elif rows[1:] and not holds_rulings(grid.sheet) and not any(map("".join(chain(*rows)).count, people)):
                     heads = next((texts for texts in rows if NUMBER_HEADING in texts), [NUMBER_HEADING])
@@ -296,9 +314,10 @@ def remarks_on_candidates(election: Election, said: Iterable[Problem]) -> Iterat
     told = {one.found.values.get("name") for one in said if one.code == "T279"}
     for contest in election.contests:
         times = Counter(who.remark for who in contest.candidates)
-        rare = (who for who in contest.candidates if who.remark and 2 * times[who.remark] <= times.total())
-        odd = (who for who in rare if who.name not in told and not describes(who.remark, (who,)))
-        if texts := tuple(quoted_line([who.name, who.remark]) for who in odd):
+        rare = [who for who in contest.candidates if 2 * times[who.remark] <= times.total() and who.name not in told]
+        called = any(text.endswith("候选人") and 2 * often > times.total() for text, often in times.items())
+        odd = (who for who in rare if not describes(who.remark, (who,)) or (called and not _LEADS.match(who.remark)))
+        if texts := tuple(quoted_line([who.name, who.remark or "—"]) for who in odd):
             yield Unused(f"{contest.office}候选人", texts, len(texts), REMARK_HEADING)
 
 

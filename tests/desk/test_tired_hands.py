@@ -16,6 +16,7 @@ from building import NAMES, TEN, a_workbook, ballot_rows
 from calling import a_desk, type_in
 from running import tally
 from tally.desk.announcement import announce, last_record
+from tally.desk.ballots_file import write_ballots
 from tally.desk.day import steps
 from tally.desk.desk import FIRST, SECOND, Desk
 from tally.desk.entries import Renumbering
@@ -237,6 +238,8 @@ def test_the_file_of_a_later_vote_is_not_taken_back(tmp_path: Path) -> None:
 
 def test_a_workbook_is_counted_and_not_typed_again(tmp_path: Path) -> None:
     desk = a_town(tmp_path)
-    assert steps(desk)[3].page == "typing"
+    with pytest.raises(Problems, match="T847"):
+        write_ballots(desk, desk.election())
+    assert (steps(desk)[3].page, (desk.folder / "ballots.xlsx").exists()) == ("typing", False)
     a_workbook(desk.folder / "ballots.xlsx", {"党委委员": ballot_rows(TEN)})
     assert steps(desk)[3].page == "count"

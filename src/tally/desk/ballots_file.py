@@ -34,8 +34,8 @@ if TYPE_CHECKING:
 def write_ballots(desk: Desk, election: Election) -> list[str]:
     """Write what each typist typed, and `ballots.xlsx` with what both stand for; return the files to count.
 
-    Raises `Problems`: T847 a `ballots.xlsx` that the desk did not write, T848 ballots that only one has typed, or
-    both otherwise.
+    Raises `Problems`: T847 a `ballots.xlsx` that the desk did not write, or nothing to write,
+    T848 ballots that only one has typed, or both otherwise.
     """
     void = void_before_counting(election)
     contests = [contest for contest in election.contests if contest.id not in void]
@@ -45,6 +45,8 @@ def write_ballots(desk: Desk, election: Election) -> list[str]:
         return [str(scanned)]
     if is_foreign(desk.folder):
         raise Problems([_foreign()])
+    if not any(desk.typed(contest, typist).ballots for contest in contests for typist in (FIRST, SECOND)):
+        refuse(_nothing_typed(contests))
     logs = {path.name: sha256(path) for path in sorted((desk.folder / ENTRIES).glob(f"*{SUFFIX}"))}
     refuse(problem for contest in contests for problem in _too_few_boxes(desk, contest))
     double = any(map(desk.is_double, contests))
@@ -138,6 +140,13 @@ def standing(desk: Desk, contest: Contest) -> list[TypedBallot]:
 def _foreign() -> Problem:
     found = say("选举目录里已有一份 {file}，不是计票台写的，没有动它", file=BALLOTS)
     return error("T847", BALLOTS, found, say("要用它计票的，按“就用这份文件”；不用的，给它另起一个名称，再按“计票”"))
+
+
+def _nothing_typed(contests: Sequence[Contest]) -> Iterator[Problem]:
+    """Refuse before an empty workbook takes the place where one from elsewhere is to be put (T847)."""
+    if any(contest.collected != 0 for contest in contests):
+        remedy = say("到“录入”页录入；是在别处录的，把录入表改名为 {file}，放进选举目录，再打开“计票”页", file=BALLOTS)
+        yield error("T847", BALLOTS, say("计票台里还没有录入选票"), remedy)
 
 
 def mend_it_there() -> Problem:

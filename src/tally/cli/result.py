@@ -33,7 +33,7 @@ def leave(
     """Write and show a result; exit with 3 when people must act. `ballots` are the files counted, if they are here;
     `places` are the folders in which they were counted; the files `along` are written with the record;
     `doubts` are said last, where they are seen."""
-    from tally.ballots.notes.unused_text import beside_candidates
+    from tally.ballots.notes.beside_lists import beside_candidates
     from tally.records.afterwards.second_thoughts import after_counting
     from tally.records.beside.other_files import not_made_use_of
     from tally.records.publish import publish

@@ -7,8 +7,8 @@ from contextlib import suppress
 from itertools import product
 from typing import TYPE_CHECKING, Any
 
+from tally.ballots.notes.beside_lists import beside_candidates
 from tally.ballots.notes.unused_account import account
-from tally.ballots.notes.unused_text import beside_candidates
 from tally.desk.access import TYPISTS
 from tally.desk.announcement import has_open_seats
 from tally.desk.answers import Answers, go_to, with_answers

@@ -16,6 +16,7 @@ from tally.domain.people import Candidate
 from tally.domain.regex import regex
 from tally.folder.bars import bar, surely_bars
 from tally.folder.columns import Row
+from tally.folder.proposed_posts import without_a_seat
 from tally.folder.side_notes import side_notes
 from tally.names.brackets import describes
 from tally.names.normalise import normalise
@@ -73,10 +74,6 @@ _IN_PLACE_OF = regex(  # it is the other one who has left
     r"^[系现]?(?:[接顶代]替|接任)(?![人者为:：])[^，,；;。]{1,12}的[^，,；;。由被后（(]{2,3}(?:同志)?(?:[，,；;。]|$)"
 )
 _SIGNED = regex(r"(?!.?[选出]人)\w{2,3}人[:：]")
-_OF_A_MEMBER = regex(  # 拟任职务 that goes with a seat, or leaves it open
-    r"(?!.*(不进|不任|不再|退|免)).*(委员|常委|书记|[长席]|主任(?!科员)|差额|候选|人选|待定|[留连新]任|同上).*"
-    r"|[\W无同]*|[ -~]*"
-)
 _MERGED = 50  # columns
 _LONGEST = 20  # characters; longer texts in columns of other names tell of a life
 
@@ -174,8 +171,7 @@ def doubting_notes(table: Table, rows: Sequence[Row], candidates: Sequence[Candi
     moving = [(at, text) for at, text in heads if _OF_MOVES.search(text)]
     odd = dict((*_not_chosen(table, rows), *_odd_ones(table, rows, standing))) if rows else {}
     common = Counter(text.strip() for row in rows for text in {*table.rows[row.number]})
-    for_the_body = 3 * sum("委员" in who.post or "书记" in who.post for who in candidates) >= 2 * len(candidates)
-    unseated = _without_a_seat(candidates)
+    unseated = without_a_seat(candidates)
     aside = [*side_notes(table, rows, denies)]
     replaced = [said[0] for text in common if (said := _IN_PLACE_OF.match(text)) and denies(said[0])]
     for row, who in zip(rows, candidates, strict=True):
@@ -190,7 +186,6 @@ def doubting_notes(table: Table, rows: Sequence[Row], candidates: Sequence[Candi
         moves = (f"{head}：{unread[at]}" for at, head in moving if _MOVES_OUT.fullmatch(unread.get(at, "")))
         remarks += (unread[at] for at, _ in standing if unread.get(at) in _IN_A_WORD)
         remarks += [who.post] if _DENIES.search(who.post) else []
-        elsewhere = who.post if who in unseated or (for_the_body and not _OF_A_MEMBER.fullmatch(who.post)) else ""
         remarks += (text for text in own if len(text) <= 2 * _LONGEST and _GONE.search(text))
         remarks += _on_probation(who.introduction.get("awards", ""))
         others = [who.distinction, who.post, *(text for text in unread.values() if len(text) <= _LONGEST)]
@@ -203,7 +198,7 @@ def doubting_notes(table: Table, rows: Sequence[Row], candidates: Sequence[Candi
         unknown = (text for text in rare if (puts_in_doubt if text in noted else _is_no_description)(text))
         leaves = next(filter(_LEAVES.search, filter(None, (*remarks, *others))), "")
         known = leaves or gone or next(unknown, "") or _in_brackets(row, who) or odd.get(row.number)
-        yield known or next(moves, elsewhere)
+        yield known or next(moves, who.post if who in unseated else "")
 
 
 def somebody_left(table: Table, candidates: Sequence[Candidate]) -> str:
@@ -222,16 +217,6 @@ def called_written_in(table: Table, candidates: Sequence[Candidate]) -> list[Can
     )
     keys = {normalise(text).key for row in rows for text in row if len(text) <= _LONGEST}
     return [who for who in candidates if who.key in keys]
-
-
-def _without_a_seat(candidates: Sequence[Candidate]) -> list[Candidate]:
-    """Return the one or two who are proposed for an office alone (副镇长), in a list that names the seat for all
-    others, also beside their offices (党委委员、副镇长)."""
-    seated = [who.post for who in candidates if re.search("委员|书记|常委", who.post)]
-    others = [who for who in candidates if who.post not in seated]
-    spelt_out = any(re.search(r"委员\W+\w+[长席]", post) for post in seated)
-    few = len(others) <= min(2, len(candidates) // 3)
-    return [who for who in others if who.post.endswith(("长", "主席", "主任"))] if spelt_out and few else []
 
 
 def _on_probation(awards: str) -> list[str]:

@@ -1,15 +1,38 @@
-"""What else a list of candidates says (名单里另外写着的), for whoever proves a margin with it before the vote."""
+"""What else a list of candidates says (名单里另外写着的), for whoever proves a margin or counts with it."""
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterator
+from collections import Counter
+from collections.abc import Container, Iterable, Iterator, Sequence
+from contextlib import suppress
 from dataclasses import replace
+from itertools import chain
 
-from tally.ballots.notes.unused_text import Unused, beside_candidates, headings_of_few, remarks_on_candidates
+import numpy as np
+
+from tally.ballots.ballot_columns import NUMBER_HEADING, REMARK_HEADING
+from tally.ballots.notes.unused_text import KEPT, Unused, as_notes, both_ends, quoted_line, texts_of
+from tally.ballots.rulings.rulings_file import holds_rulings
+from tally.ballots.unfollowed.routine_words import own_names
+from tally.ballots.weighty_words import UNDOES, weight
 from tally.domain.election import Election
+from tally.domain.problem import Problem, Problems
 from tally.domain.regex import regex
+from tally.folder.set_apart import set_apart
+from tally.names.brackets import describes
+from tally.names.normalise import name_key
+from tally.names.titles import is_likely_name
 from tally.sheets.annotations import NO_MORE
+from tally.sheets.grid import Grid
+from tally.sheets.workbook import open_workbook
 
+_SHEETS = 12  # that are looked at
+# Other columns that single somebody out tell of health, kin or a reprimand. 备注 itself is read.
+_OF_REMARKS = regex("|其[他它]|附?注|提示|备注.{1,2}|(调整|变[动更]|更正|最新|提名|参选)?(情况)?(说明)?|.{0,4}意见")
+_A_TITLE = regex(
+    "(?s)(?!.*(初步|考察|草案|讨论稿|推荐|[候替递]补|备选|[镇乡]长|主席)).*名单"
+)  # of the list itself, and not of one that came before it
+_LEADS = regex("(党委)?副?书记|纪委书记|.*[差等]额")  # remarks of those who stand like all others
 _ON_EVERY_LIST = regex(
     r"\W*(按?姓氏笔[画划]\w{0,3}|(填[报表写]|制表|审核|联系|报送|负责)?(人|单位|日期|时间|电话)"
     r"(\W?盖章\W?)?[:：][^\s，。；]{0,24}|[-\d年月日]{8,11})\W*"
@@ -29,3 +52,70 @@ def beside_lists(election: Election, sheets: Container[str]) -> Iterator[Unused]
 def _is_on_every_list(line: str) -> bool:
     words = line.replace("： ", "：").split()
     return bool(NO_MORE.fullmatch("".join(words))) or all(map(_ON_EVERY_LIST.fullmatch, words))
+
+
+def beside_candidates(election: Election) -> Iterator[Unused]:
+    """Yield the lines round the candidate lists, but for their titles, and what their workbooks say of ballots."""
+    own = own_names(election)
+    people = [who.key for contest in election.contests for who in contest.candidates]
+    told = " ".join(str(one.found.values.get("remark")) for one in election.remarks if one.code == "T279")
+    listed = {"姓名", "name", *map(name_key, own)}
+    yield from headings_of_few(election)
+    for name in dict.fromkeys(file.path for file in election.inputs if file.role == "candidates"):
+        with suppress(Problems):  # a list in a text
+            book = open_workbook(election.folder / name, name)
+            for grid in map(book.grid, book.sheet_names[:_SHEETS]):
+                rows = [texts_of(grid, grid.codes[:, row]) for row in both_ends(np.arange(grid.rows))]
+                apart = [texts for texts in rows if listed.isdisjoint(map(name_key, texts))]
+                notes = (texts for texts in apart if 0 < len(texts) <= 2 and not _A_TITLE.fullmatch(texts[-1]))
+                lines = (quoted_line(texts) for texts in notes if not is_likely_name(texts[-1]))  # of another vote
+                undoing = (line for line in _undoing(texts for texts in apart if texts[2:]) if "票" in line)
+                boxes = () if len(apart) < len(rows) else _undoing([[*grid.shapes.values()]])  # on the list: T808
+                if NUMBER_HEADING not in grid.texts:
+                    yield from (
+                        as_notes(grid, (*undoing, *lines, *_singled_out(grid, people, told), *boxes), own)
+                        if grid.visible
+                        else ()
+                    )
+                elif rows[1:] and not holds_rulings(grid.sheet) and not any(map("".join(chain(*rows)).count, people)):
+                    heads = next((texts for texts in rows if NUMBER_HEADING in texts), [NUMBER_HEADING])
+                    yield from as_notes(grid, (quoted_line(heads), *_undoing(rows)), own)  # the rest may be of people
+
+
+def headings_of_few(election: Election) -> Iterator[Unused]:
+    """Yield the headings that set few candidates apart, where no warning does. Who is meant stays off the screen."""
+    told = {name_key(str(one.found.values.get("name"))) for one in election.remarks if one.code == "T279"}
+    for one in set_apart(election):
+        if not (one.gone or told.issuperset(one.names)):
+            yield Unused(one.place, (quoted_line([one.words]),), 1)
+
+
+def _singled_out(grid: Grid, people: Sequence[str], told: str) -> Iterator[str]:
+    """Yield what a further column of remarks says of just one or two candidates, unless it was `told`."""
+    named = grid.told(lambda text: name_key(text) in people)[grid.codes[:KEPT, :KEPT]]
+    if not named.any():
+        return
+    names = int(named.sum(axis=1).argmax())
+    rows = np.flatnonzero(named[names]).tolist()
+    for column in range(len(named)):
+        heading = next((text for row in range(rows[0])[::-1] if (text := grid.text(row, column).strip())), "")
+        cells = [(grid.text(row, names), text) for row in rows if (text := grid.text(row, column).strip())]
+        if len(cells) <= min(2, len(rows) // 3) and _OF_REMARKS.fullmatch(heading):
+            words = (cell for cell in cells if not (cell[1].isascii() or describes(cell[1]) or cell[1] in told))
+            yield from (quoted_line([name, heading, text]) for name, text in words)
+
+
+def _undoing(rows: Iterable[Sequence[str]]) -> Iterator[str]:
+    return (quoted_line([text]) for texts in rows for text in texts if weight(text) == UNDOES)
+
+
+def remarks_on_candidates(election: Election, said: Iterable[Problem]) -> Iterator[Unused]:
+    """Yield the 备注 of candidates that more than describe them, but for those of which something was `said`."""
+    told = {one.found.values.get("name") for one in said if one.code == "T279"}
+    for contest in election.contests:
+        times = Counter(who.remark for who in contest.candidates)
+        rare = [who for who in contest.candidates if 2 * times[who.remark] <= times.total() and who.name not in told]
+        called = any(text.endswith("候选人") and 2 * often > times.total() for text, often in times.items())
+        odd = (who for who in rare if not describes(who.remark, (who,)) or (called and not _LEADS.match(who.remark)))
+        if texts := tuple(quoted_line([who.name, who.remark or "—"]) for who in odd):
+            yield Unused(f"{contest.office}候选人", texts, len(texts), REMARK_HEADING)

@@ -8,15 +8,14 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
-from contextlib import suppress
-from itertools import chain, filterfalse, groupby, islice
+from itertools import filterfalse, groupby, islice
 from operator import itemgetter
 
 import numpy as np
 
 from tally.ballots.addresses import masked, without_addresses
 from tally.ballots.answers.senders import TOOK
-from tally.ballots.ballot_columns import NUMBER_HEADING, REMARK_HEADING
+from tally.ballots.ballot_columns import REMARK_HEADING
 from tally.ballots.foot import is_called_total
 from tally.ballots.form_headings import ACCOUNT
 from tally.ballots.headings import HINTS, NEVER_READ, folded, is_write_in
@@ -24,41 +23,30 @@ from tally.ballots.layouts.layout import kind_of
 from tally.ballots.layouts.tallies.tally_blocks import blocks_of, is_label
 from tally.ballots.notes.plain_rows import standing_out
 from tally.ballots.remarks import BLANK_BALLOT, Pile
-from tally.ballots.rulings.rulings_file import COLUMNS, PICTURE, holds_rulings
-from tally.ballots.unfollowed.routine_words import HELP, ON_THE_FORM, VERDICTS, own_names
-from tally.ballots.weighty_words import UNDOES, shortened, weight
-from tally.domain.election import Election
+from tally.ballots.rulings.rulings_file import COLUMNS, PICTURE
+from tally.ballots.unfollowed.routine_words import HELP, ON_THE_FORM, VERDICTS
+from tally.ballots.weighty_words import shortened, weight
 from tally.domain.frozen import frozen
-from tally.domain.problem import Problem, Problems
 from tally.domain.regex import regex
 from tally.domain.text_width import quoted
-from tally.folder.set_apart import set_apart
-from tally.names.brackets import describes
 from tally.names.normalise import NOTE, name_key
 from tally.names.titles import is_likely_name, with_title_in_brackets
 from tally.sheets.annotations import is_total
 from tally.sheets.grid import Codes, Flags, Grid
 from tally.sheets.table import Flaw
-from tally.sheets.workbook import open_workbook
 
-_KEPT = 120  # texts of a sheet or a column, and cells of a row
+KEPT = 120  # texts of a sheet or a column, and cells of a row
 _HEADINGS, _A_LINE = 3, 4  # rows: over a table, and that one line of the screen quotes
 _FEW = 12  # ballots, among which every text may be another
 _MOST = 2000  # texts of a column that are looked at
 _LONGEST = 100  # characters of a line; of a longer one both ends are kept
 _OF_A_FORM = regex("(?i)来源(详情)?|来自IP|提交(答卷)?时间")  # headings
-# Other columns that single somebody out tell of health, kin or a reprimand. 备注 itself is read.
-_OF_REMARKS = regex("|其[他它]|附?注|提示|备注.{1,2}|(调整|变[动更]|更正|最新|提名|参选)?(情况)?(说明)?|.{0,4}意见")
 _OF_THE_PAGE = regex(r"[第共页\W]*|第1页，共99页|\w+\s\w+选票录入表（应选\d+名）")  # as the entry workbook is printed
 _OF_THE_COVER = regex(
     r"(录入|复核|监票)人：|第\W*\w?\W*份录入\W*共\W*\w?\W*份|选票类别|应[选到]|候选人|实到|发出|收回|已录入|[有无]效|核对|相符|一致"
     r"|不?赞成|弃权|\W*(（空白）)?\W*"
 )
-_A_TITLE = regex(
-    "(?s)(?!.*(初步|考察|草案|讨论稿|推荐|[候替递]补|备选|[镇乡]长|主席)).*名单"
-)  # of the list itself, and not of one that came before it
 _OF_VOTES = regex("(?!.*(提交|是否赞成)).*(得票|赞成)")
-_LEADS = regex("(党委)?副?书记|纪委书记|.*[差等]额")  # remarks of those who stand like all others
 _A_LABEL = 4  # characters of a sheet's name, as 纪委委员
 _UNNAMED = regex(r"(?i)(sheet|工作表) ?\d+( \(\d+\))?|WpsReserved_\w+")
 _A_PICTURE = "[图片或图形]"
@@ -84,18 +72,18 @@ def whole_sheet(grid: Grid, own: Sequence[str], *, a_list: bool = False) -> Iter
     """Yield the rows of a sheet of which nothing is counted; of an entry workbook's cover, what people have added."""
     grid = without_addresses(grid)
     filled = np.flatnonzero(grid.codes.any(axis=0))
-    rows = [_texts(grid, grid.codes[:, row]) for row in _ends(filled)]
+    rows = [texts_of(grid, grid.codes[:, row]) for row in both_ends(filled)]
     if any(texts[0].endswith(HELP[0]) for texts in rows if texts):
         last = max(at for at, texts in enumerate(rows) if texts and texts[0].endswith(tuple(HELP)))
         added = (texts if at > last else _added(texts, own) for at, texts in enumerate(rows))
-        yield from _notes(grid, (*map(quoted_line, added), *_beside_cells(grid, private=False)), own)
+        yield from as_notes(grid, (*map(quoted_line, added), *_beside_cells(grid, private=False)), own)
     elif grid.visible and (lines := [*filter(None, map(quoted_line, rows))]):
         heading = next((line for line in lines[:_HEADINGS] if "姓名" in line or "提交" in line), "")
         private = bool(heading) and len(lines) > 2 * _FEW and not _sums_up(heading, rows, own)  # the hall may see it
         times = Counter(line.lstrip(_NUMBERED) for line in lines)
         lines = [heading] if private else sorted(lines, key=lambda line: times[line.lstrip(_NUMBERED)])
         odd = (
-            standing_out(grid, _ends(filled), {*map(name_key, own)}, private=private or a_list)
+            standing_out(grid, both_ends(filled), {*map(name_key, own)}, private=private or a_list)
             if len(rows) > _A_LINE
             else ()
         )
@@ -123,7 +111,7 @@ def _sums_up(heading: str, rows: Sequence[Sequence[str]], own: Sequence[str]) ->
 def _beside_cells(grid: Grid, *, private: bool) -> Iterator[str]:
     """Yield a sheet's comments, text boxes and margins; of a `private` one, those that may bear on the count."""
     margins = (text for text in grid.margins if not _OF_THE_PAGE.fullmatch(text))
-    for text in islice((*grid.comments.values(), *grid.shapes.values(), *margins), _KEPT):
+    for text in islice((*grid.comments.values(), *grid.shapes.values(), *margins), KEPT):
         if text.strip() and (weight(text) or not private):
             yield quoted_line([text])
 
@@ -132,7 +120,7 @@ def _put_out(grid: Grid) -> Iterator[Unused]:
     """Yield the cells that are struck out: quoted with the rest, they would look as if they stood."""
     cells = sorted(at for at, flaw in grid.flaws.items() if flaw in (Flaw.STRUCK, Flaw.PARTLY_STRUCK))
     rows = [quoted_line([grid.text(*at) for at in own]) for _, own in groupby(cells, itemgetter(0))]
-    yield from [Unused(grid.place(), tuple(rows[:_KEPT]), len(rows), struck=True)] if rows else ()
+    yield from [Unused(grid.place(), tuple(rows[:KEPT]), len(rows), struck=True)] if rows else ()
 
 
 def _added(texts: list[str], own: Sequence[str]) -> list[str]:
@@ -180,8 +168,8 @@ def _round_the_tables(grid: Grid, piles: Sequence[Pile], own: Sequence[str]) -> 
     around, names, notes = codes[:, others], {*map(name_key, own)}, list[str]()
     for top, lines in {int(lines.argmax()): lines for lines, _ in each}.items():
         abreast = np.any([columns for theirs, columns in each if (theirs & lines).any()], axis=0)
-        for at in np.flatnonzero(~abreast & codes.any(axis=1))[:_KEPT].tolist():
-            heading = "".join(_texts(grid, (codes[at] * ~taken)[:top][-_HEADINGS:])[-1:])
+        for at in np.flatnonzero(~abreast & codes.any(axis=1))[:KEPT].tolist():
+            heading = "".join(texts_of(grid, (codes[at] * ~taken)[:top][-_HEADINGS:])[-1:])
             if codes[at, lines].any() or heading in NEVER_READ:  # and so its heading is no note
                 read[at] = True
                 names.add(name_key(heading))
@@ -191,18 +179,18 @@ def _round_the_tables(grid: Grid, piles: Sequence[Pile], own: Sequence[str]) -> 
                 yield from _column(grid, grid.place(), heading, codes[at, lines])
             elif not codes[int(abreast.argmax()) : at].any(axis=1).all():  # behind a gap, of a table of votes
                 labels = grid.told(lambda text: name_key(text) not in names and not is_likely_name(text))
-                labelled = np.flatnonzero(lines & (labels & ~grid.blank())[codes[at]])[:_KEPT]
-                notes += (quoted_line(_texts(grid, codes[at:, row])) for row in labelled)
-    for at in _ends(np.flatnonzero(around.any(axis=0))):
-        row, texts = int(others[at]), _texts(grid, around[:, at])
+                labelled = np.flatnonzero(lines & (labels & ~grid.blank())[codes[at]])[:KEPT]
+                notes += (quoted_line(texts_of(grid, codes[at:, row])) for row in labelled)
+    for at in both_ends(np.flatnonzero(around.any(axis=0))):
+        row, texts = int(others[at]), texts_of(grid, around[:, at])
         heads = _are_headings(texts, names) or (row == first - 1 and around[read, at].all())
         heads &= not (piles[0].across and texts[1:] and kind_of(texts[0]) in ("remark", "contest"))  # of the people
         if heads and taken[row : row + _HEADINGS + 1].any():
-            apart = _texts(grid, around[~read, at]) if taken[row + 1] else texts
+            apart = texts_of(grid, around[~read, at]) if taken[row + 1] else texts
             notes += (quoted_line([text]) for text in apart if not _are_headings([text], names))
         elif not _is_a_sum(texts):
             notes.append(quoted_line(texts))
-    yield from _notes(grid, notes, own)
+    yield from as_notes(grid, notes, own)
 
 
 def lines_read(grid: Grid, pile: Pile) -> tuple[Flags, Flags]:
@@ -227,7 +215,7 @@ def beside_figures(grid: Grid, people: Iterable[str], own: Sequence[str]) -> Ite
         )
 
     def unread(row: int) -> list[str]:
-        texts = _texts(grid, grid.codes[:, row])
+        texts = texts_of(grid, grid.codes[:, row])
         named = {*map(name_key, texts)} & names
         if row not in inside and named and any(map(str.isdecimal, texts)) and not any(map(is_label, texts)):
             return texts  # however well known the name, its figure was not read
@@ -235,90 +223,23 @@ def beside_figures(grid: Grid, people: Iterable[str], own: Sequence[str]) -> Ite
             return []
         return [*filterfalse(is_read, texts)] if {*map(name_key, texts[:2])} & names and texts[3:] else texts
 
-    lines = (unread(row) for row in _ends(np.arange(grid.rows)) if row not in heads)
+    lines = (unread(row) for row in both_ends(np.arange(grid.rows)) if row not in heads)
     headings = (text for row in sorted(heads) for text in grid.row_texts(row) if "辨认" not in text)
     explained = ([text] for text in headings if any(len(note) > 2 for note in NOTE.findall(text)))
-    yield from _notes(grid, map(quoted_line, (*explained, *lines)), own)
+    yield from as_notes(grid, map(quoted_line, (*explained, *lines)), own)
 
 
 def beside_rulings(grid: Grid) -> Iterator[Unused]:
     """Yield the columns of a sheet of rulings that are none of theirs, and the lines round them."""
     known = {"序号", PICTURE, *(heading for column in COLUMNS for heading in column.headings)}
-    for row in grid.rows_with("认定为".__eq__, _KEPT)[:1]:
-        for at, heading in enumerate(grid.row_texts(row)[:_KEPT]):
+    for row in grid.rows_with("认定为".__eq__, KEPT)[:1]:
+        for at, heading in enumerate(grid.row_texts(row)[:KEPT]):
             if heading not in known:
                 yield from _column(grid, grid.place(), heading, grid.codes[at, row + 1 :])
-        lines = {at: _texts(grid, grid.codes[:, at]) for at in _ends(np.arange(grid.rows))}
+        lines = {at: texts_of(grid, grid.codes[:, at]) for at in both_ends(np.arange(grid.rows))}
         lone = (texts for at, texts in lines.items() if at < row or len(texts) <= 2)
         asides = ([text] for text in grid.row_texts(row) if len(text) > _A_LABEL and text not in known)
-        yield from _notes(grid, map(quoted_line, (*lone, *asides)), ())
-
-
-def beside_candidates(election: Election) -> Iterator[Unused]:
-    """Yield the lines round the candidate lists, but for their titles, and what their workbooks say of ballots."""
-    own = own_names(election)
-    people = [who.key for contest in election.contests for who in contest.candidates]
-    told = " ".join(str(one.found.values.get("remark")) for one in election.remarks if one.code == "T279")
-    listed = {"姓名", "name", *map(name_key, own)}
-    yield from headings_of_few(election)
-    for name in dict.fromkeys(file.path for file in election.inputs if file.role == "candidates"):
-        with suppress(Problems):  # a list in a text
-            book = open_workbook(election.folder / name, name)
-            for grid in map(book.grid, book.sheet_names[:_FEW]):
-                rows = [_texts(grid, grid.codes[:, row]) for row in _ends(np.arange(grid.rows))]
-                apart = [texts for texts in rows if listed.isdisjoint(map(name_key, texts))]
-                notes = (texts for texts in apart if 0 < len(texts) <= 2 and not _A_TITLE.fullmatch(texts[-1]))
-                lines = (quoted_line(texts) for texts in notes if not is_likely_name(texts[-1]))  # of another vote
-                undoing = (line for line in _undoing(texts for texts in apart if texts[2:]) if "票" in line)
-                boxes = () if len(apart) < len(rows) else _undoing([[*grid.shapes.values()]])  # on the list: T808
-                if NUMBER_HEADING not in grid.texts:
-                    yield from (
-                        _notes(grid, (*undoing, *lines, *_singled_out(grid, people, told), *boxes), own)
-                        if grid.visible
-                        else ()
-                    )
-                elif rows[1:] and not holds_rulings(grid.sheet) and not any(map("".join(chain(*rows)).count, people)):
-                    heads = next((texts for texts in rows if NUMBER_HEADING in texts), [NUMBER_HEADING])
-                    yield from _notes(grid, (quoted_line(heads), *_undoing(rows)), own)  # the rest may be of people
-
-
-def headings_of_few(election: Election) -> Iterator[Unused]:
-    """Yield the headings that set few candidates apart, where no warning does. Who is meant stays off the screen."""
-    told = {name_key(str(one.found.values.get("name"))) for one in election.remarks if one.code == "T279"}
-    for one in set_apart(election):
-        if not (one.gone or told.issuperset(one.names)):
-            yield Unused(one.place, (quoted_line([one.words]),), 1)
-
-
-def _singled_out(grid: Grid, people: Sequence[str], told: str) -> Iterator[str]:
-    """Yield what a further column of remarks says of just one or two candidates, unless it was `told`."""
-    named = grid.told(lambda text: name_key(text) in people)[grid.codes[:_KEPT, :_KEPT]]
-    if not named.any():
-        return
-    names = int(named.sum(axis=1).argmax())
-    rows = np.flatnonzero(named[names]).tolist()
-    for column in range(len(named)):
-        heading = next((text for row in range(rows[0])[::-1] if (text := grid.text(row, column).strip())), "")
-        cells = [(grid.text(row, names), text) for row in rows if (text := grid.text(row, column).strip())]
-        if len(cells) <= min(2, len(rows) // 3) and _OF_REMARKS.fullmatch(heading):
-            words = (cell for cell in cells if not (cell[1].isascii() or describes(cell[1]) or cell[1] in told))
-            yield from (quoted_line([name, heading, text]) for name, text in words)
-
-
-def _undoing(rows: Iterable[Sequence[str]]) -> Iterator[str]:
-    return (quoted_line([text]) for texts in rows for text in texts if weight(text) == UNDOES)
-
-
-def remarks_on_candidates(election: Election, said: Iterable[Problem]) -> Iterator[Unused]:
-    """Yield the 备注 of candidates that more than describe them, but for those of which something was `said`."""
-    told = {one.found.values.get("name") for one in said if one.code == "T279"}
-    for contest in election.contests:
-        times = Counter(who.remark for who in contest.candidates)
-        rare = [who for who in contest.candidates if 2 * times[who.remark] <= times.total() and who.name not in told]
-        called = any(text.endswith("候选人") and 2 * often > times.total() for text, often in times.items())
-        odd = (who for who in rare if not describes(who.remark, (who,)) or (called and not _LEADS.match(who.remark)))
-        if texts := tuple(quoted_line([who.name, who.remark or "—"]) for who in odd):
-            yield Unused(f"{contest.office}候选人", texts, len(texts), REMARK_HEADING)
+        yield from as_notes(grid, map(quoted_line, (*lone, *asides)), ())
 
 
 def _column(grid: Grid, place: str, heading: str, cells: Codes) -> Iterator[Unused]:
@@ -341,10 +262,10 @@ def _column(grid: Grid, place: str, heading: str, cells: Codes) -> Iterator[Unus
     codes.sort(key=lambda at: endings[grid.texts[at][-1:]] > _FEW)  # 列席 is not to be lost among thirty villages
     texts = [f"{quoted_line([grid.texts[at]])}×{times[at]}" for at in codes if grid.texts[at] != BLANK_BALLOT]
     if texts or (personal and len(used)):
-        yield Unused(place, tuple(texts[:_KEPT]), len(texts), quoted(heading) or "—")
+        yield Unused(place, tuple(texts[:KEPT]), len(texts), quoted(heading) or "—")
 
 
-def _notes(grid: Grid, lines: Iterable[str], own: Sequence[str]) -> Iterator[Unused]:
+def as_notes(grid: Grid, lines: Iterable[str], own: Sequence[str]) -> Iterator[Unused]:
     """Yield the lines that say more than the title or the unit, which are the first of an election's `own` names."""
     margins = (quoted_line([text]) for text in grid.margins if not _OF_THE_PAGE.fullmatch(text))
     notes = [line for line in dict.fromkeys((*lines, *margins)) if line and line[1:-1] not in own[:2]]
@@ -366,8 +287,9 @@ def _is_a_sum(texts: Sequence[str]) -> bool:
     )
 
 
-def _texts(grid: Grid, cells: Codes) -> list[str]:
-    return [text for code in cells[cells != 0][:_KEPT].tolist() if (text := grid.texts[code].strip())]
+def texts_of(grid: Grid, cells: Codes) -> list[str]:
+    """Return what the first of some cells hold, empty ones left out."""
+    return [text for code in cells[cells != 0][:KEPT].tolist() if (text := grid.texts[code].strip())]
 
 
 def quoted_line(texts: Sequence[str]) -> str:
@@ -376,6 +298,6 @@ def quoted_line(texts: Sequence[str]) -> str:
     return f"“{shortened(line, _LONGEST)}”" if line else ""
 
 
-def _ends(rows: Sequence[int] | np.ndarray) -> list[int]:
+def both_ends(rows: Sequence[int] | np.ndarray) -> list[int]:
     """Return the first and the last of very many rows."""
-    return [*map(int, rows[:_KEPT]), *map(int, rows[_KEPT:][-_KEPT:])]
+    return [*map(int, rows[:KEPT]), *map(int, rows[KEPT:][-KEPT:])]

@@ -10,7 +10,8 @@ from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from pathlib import Path
 
-from tally.ballots.notes.unused_text import Unused, quoted_line, remarks_on_candidates
+from tally.ballots.notes.beside_lists import remarks_on_candidates
+from tally.ballots.notes.unused_text import Unused, quoted_line
 from tally.ballots.rulings.rulings_file import SHEETS
 from tally.ballots.weighty_words import UNDOES, bears_on_the_count, weight
 from tally.counting.canvass import Canvass

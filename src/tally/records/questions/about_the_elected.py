@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace
 from itertools import chain, islice
 from typing import Any
 
-from tally.counting.canvass import Canvass, ContestResult
+from tally.counting.canvass import Canvass, ContestResult, Pile
 from tally.counting.strangers import misspelt_candidates
 from tally.domain.problem import Problem
 from tally.records.questions.at_stake import is_told
@@ -90,25 +90,25 @@ def _waits_for_a_sign(canvass: Canvass, result: ContestResult) -> bool:
 
 
 def _of_teams(canvass: Canvass, said: Sequence[Problem]) -> list[Problem]:
-    """Ask of the teams that a column names what is asked of teams' files, where their sheet showed nothing."""
-    named = [pile for result in canvass.results for pile in result.piles if len(pile.teams) > 1]
-    if all(is_told(pile, canvass, said) for pile in named):
+    """Ask of the teams that a column names what is asked of teams' files."""
+    if (teams := _parted(canvass, said, lambda pile: pile.teams.values())) is None:
         return []
-    results = (
-        replace(one, piles=tuple(team for pile in one.piles for team in pile.teams.values() or (pile,)))
-        for one in canvass.results
-    )
-    teams = replace(canvass, results=tuple(results))
     asked = chain(like_piles(teams), unlike_piles(teams), too_few_approvals(teams, said), other_columns(teams, said))
     return [*islice((one for one in asked if one not in said), 1)]
 
 
 def _of_stretches(canvass: Canvass, said: Sequence[Problem]) -> list[Problem]:
-    """Ask about a stretch between borders that is unlike the rest of its contest, where its sheet showed nothing."""
-    if all(is_told(pile, canvass, said) for result in canvass.results for pile in result.piles if pile.stretches):
-        return []
+    """Ask about a stretch between borders that is unlike the rest of its contest."""
+    stretches = _parted(canvass, said, lambda pile: pile.stretches)
+    return [*islice((one for one in unlike_piles(stretches) if one not in said), 1)] if stretches else []
+
+
+def _parted(canvass: Canvass, said: Sequence[Problem], parts: Callable[[Pile], Collection[Pile]]) -> Canvass | None:
+    """Return the count with each pile in its `parts`; None where something was `said` of all that have several."""
+    if all(is_told(pile, canvass, said) for result in canvass.results for pile in result.piles if len(parts(pile)) > 1):
+        return None
     results = (
-        replace(one, piles=tuple(part for pile in one.piles for part in pile.stretches or (pile,)))
+        replace(one, piles=tuple(part for pile in one.piles for part in parts(pile) or (pile,)))
         for one in canvass.results
     )
-    return [*islice((one for one in unlike_piles(replace(canvass, results=tuple(results))) if one not in said), 1)]
+    return replace(canvass, results=tuple(results))

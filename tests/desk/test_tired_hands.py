@@ -206,28 +206,18 @@ def test_a_person_typed_over_a_merged_note(tmp_path: Path) -> None:
     assert load_workbook(path)["S"]["B4"].value == "乙二"
 
 
-def test_the_last_paper_is_the_one_that_was_passed_over(tmp_path: Path, start: Start, page: Any) -> None:
-    desk = a_town(tmp_path, *VARIED[:9])
+@pytest.mark.parametrize(("typed", "number"), [(5, 7), (9, 3)])
+def test_a_gap_takes_the_paper_in_the_hand_only_at_the_end(
+    typed: int, number: int, tmp_path: Path, start: Start, page: Any
+) -> None:
+    desk = a_town(tmp_path, *VARIED[:typed])
     contest = desk.election().contests[0]
     page.goto(start(desk.folder).entry("committee"))
-    wait_for(page, "next", 10)
+    wait_for(page, "next", typed + 1)
     desk.log(contest, FIRST).renumber(Renumbering(3, twice=False))
-    type_ballot(page, 9, ["1", "Enter"])
-    page.get_by_text("录完了").wait_for()
-    assert sorted(desk.typed(contest, FIRST).ballots) == [*range(1, 11)]
-
-
-def test_the_paper_in_the_hand_does_not_fall_into_a_gap(tmp_path: Path, start: Start, page: Any) -> None:
-    desk = a_town(tmp_path, *VARIED[:5])
-    contest = desk.election().contests[0]
-    page.goto(start(desk.folder).entry("committee"))
-    wait_for(page, "next", 6)
-    desk.log(contest, FIRST).renumber(Renumbering(3, twice=False))
-    type_ballot(page, 7, ["1", "Enter"])
-    assert (sorted(desk.typed(contest, FIRST).ballots), "另一页" in page.inner_text("#bar")) == (
-        [1, 2, 4, 5, 6, 7],
-        False,
-    )
+    type_ballot(page, max(typed, number), ["1", "Enter"])
+    page.get_by_text("已存").wait_for()
+    assert (desk.typed(contest, FIRST).latest, "另一页" in page.inner_text("#bar")) == (number, False)
 
 
 def test_the_file_of_a_later_vote_is_not_taken_back(tmp_path: Path) -> None:

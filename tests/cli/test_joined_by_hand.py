@@ -86,11 +86,12 @@ def test_a_signature_with_a_figure(line: str, tmp_path: Path) -> None:
 
 
 def test_running_totals_are_not_added_up(tmp_path: Path) -> None:
-    ballots = ["○○○×", "○○×○", "○○×○", "○○○×", "○○×○", "○○○×", "○○○×", "○○○×", "×○○○", "○×○○"] * 3
+    thirds = (("○○×○",) * 4 + ("○○○×",) * 4, ("○○×○",) * 5 + ("○○○×",) * 3, ("○○×○",) + ("○○○×",) * 7)
+    ballots = [ballot for third in thirds for ballot in (*third, "×○○○", "○×○○")]
     head, *rows = ballot_rows(ballots)
     for end in (30, 20, 10):
         rows.insert(end, ("累计", *(sum(one[at] == "○" for one in ballots[:end]) for at in range(4))))
-    assert said(counted(a_folder(tmp_path, present=30), [head, *rows])) - {"T322"} == set()
+    assert said(counted(a_folder(tmp_path, present=30), [head, *rows])) == set()
 
 
 def test_a_title_over_a_table_to_the_right_is_no_candidate(tmp_path: Path) -> None:

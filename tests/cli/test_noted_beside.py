@@ -112,11 +112,12 @@ def test_a_wide_line_above_the_rulings(tmp_path: Path) -> None:
 
 
 def test_who_voted_how_stays_off_the_screen(tmp_path: Path) -> None:
-    voters = [(f"{surname}建{given}", "甲一", 1) for surname in "赵钱孙李周吴郑" for given in "国华军平"]
+    voters = [(f"{surname}建{given}", "镇干部", 1) for surname in "赵钱孙李周吴郑" for given in "国华军平"]
     a_workbook(
-        a_folder(tmp_path) / "b.xlsx", {"党委委员": ballot_rows(TEN), "问卷": [("姓名", "赞成谁", "号"), *voters]}
+        a_folder(tmp_path) / "b.xlsx", {"党委委员": ballot_rows(TEN), "问卷": [("姓名", "单位", "赞成几人"), *voters]}
     )
-    assert "赵建" not in tally("count", "b.xlsx", "--verbose", cwd=tmp_path).account
+    run = tally("count", "b.xlsx", "--verbose", cwd=tmp_path)
+    assert (run.status, "赞成几人" in run.account, "赵建" in run.account) == (0, True, False)
 
 
 def test_a_label_in_a_table_to_the_right(tmp_path: Path) -> None:
@@ -143,3 +144,13 @@ def test_the_one_who_is_not_called_a_candidate(last: str, shown: bool, tmp_path:
 def test_a_title_that_takes_in_others(title: str, shown: bool, tmp_path: Path) -> None:
     a_workbook(a_folder(tmp_path) / "candidates.xlsx", {"党委委员": [(title,), ("姓名",), *zip(NAMES)]})
     assert (title in tally("verify-margin", cwd=tmp_path).err) is shown
+
+
+@pytest.mark.parametrize(("sheet", "status"), [("党委委员", 1), ("草稿", 0)])
+def test_a_stray_cell_a_million_rows_down(sheet: str, status: int, tmp_path: Path) -> None:
+    sheets = {"党委委员": [("姓名",), *zip(NAMES)], "草稿": [("备忘",)], "不再提名": [(NAMES[3],)]}
+    book = openpyxl.load_workbook(a_workbook(a_folder(tmp_path) / "candidates.xlsx", sheets))
+    book[sheet]["A1000000"] = "x"
+    book.save(tmp_path / "candidates.xlsx")
+    run = tally("verify-margin", cwd=tmp_path)
+    assert (run.status, "T310" if status else "T885") == (status, run.err.split()[1])

@@ -3,14 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from itertools import count, islice
 from pathlib import Path
 from random import Random
 
 import pytest
 
-from building import a_folder, a_workbook
+from building import a_box, a_contest, a_folder, a_method, a_workbook
 from running import tally
+from tally.counting.slips.choices import Choices
+from tally.counting.slips.one_key_short import one_key_short
 
 pytestmark = pytest.mark.long
 FIRST = ("王小满", "周谷雨", "马立春", "孙惊蛰", "白寒露", "李清明", "何秋分", "陈大雪", "郑小暑")
@@ -62,3 +65,18 @@ def test_every_wrong_winner_is_asked_about(tmp_path: Path) -> None:
 @pytest.mark.parametrize("blank", [0.01, 0.2])
 def test_honest_halls_are_seldom_asked(blank: float, tmp_path: Path) -> None:
     assert sum(is_asked(tmp_path / str(at), a_hall(Random(at), blank)) for at in range(30)) <= 3
+
+
+@pytest.mark.parametrize(
+    ("typed", "gained", "lost"),
+    [
+        ("×○○○", {0}, {1, 2, 3}),  # a missed ○ may have been the first, a missed × any
+        ("○○×○", {2}, {0, 1, 3}),  # the paper may be ○○○×, or ×○○× and ○×○×
+        ("○○○○", {0, 1, 2, 3}, set()),  # it chooses too many, and gave nobody anything
+    ],
+)
+def test_whom_a_row_moved_back_may_choose(typed: str, gained: set[int], lost: set[int]) -> None:
+    contest = a_contest(3, "ABCD")
+    batch = replace(a_box(contest, [typed, *["○○○×"] * 29]), cut_short=(0,))
+    [(_, gains, losses)] = one_key_short(Choices.of(batch, contest, a_method()))
+    assert ({*gains}, {*losses}) == (gained, lost)

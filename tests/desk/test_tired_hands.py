@@ -21,6 +21,7 @@ from tally.desk.day import steps
 from tally.desk.desk import FIRST, SECOND, Desk
 from tally.desk.entries import Renumbering
 from tally.desk.people_form import write_people
+from tally.desk.rulings_file import add_ruling
 from tally.desk.take_back import take_back
 from tally.desk.typed import Form, TypedBallot
 from tally.domain.problem import Problems
@@ -131,6 +132,8 @@ def test_nothing_is_changed_after_sealing(where: str, button: str, tmp_path: Pat
     press(page, "count", "计票")
     assert tally("seal", cwd=desk.folder).status == 0
     assert "T634" in press(page, where, button)
+    with pytest.raises(Problems, match="T634"):
+        add_ruling(desk.folder, {"contest": "committee", "ballot": "1", "column": "", "read_as": "void"})
 
 
 def test_a_trial_ballot_struck_out_binds_no_list(tmp_path: Path, start: Start, page: Any) -> None:

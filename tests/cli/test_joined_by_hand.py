@@ -59,7 +59,7 @@ def test_a_team_that_was_not_joined_in(heading: str, last: str, missed: bool, tm
     assert ("选票10张" in run.out, "T872" in run.err) == (True, missed)
 
 
-@pytest.mark.parametrize("nobody", [("无", ""), ("没有", "无"), ("（无）", "")])
+@pytest.mark.parametrize("nobody", [("无", ""), ("无", "无"), ("（无）", "")])
 @pytest.mark.parametrize("turned", [False, True])
 def test_nobody_written_in(nobody: tuple[str, str], turned: bool, tmp_path: Path) -> None:
     rows = ballot_rows([*((*ballot, *nobody) for ballot in TEN[:9]), (*"×○○_", "钱夏至", "○")])

@@ -199,7 +199,7 @@ class CountPages:
             problems=self.pages.problems(one for one in dict.fromkeys(remarks) if one.severity is not Severity.INFO),
             to_check=[one.render(self.pages.translate) for one in lines],
             once=record is not None and is_entered_once(record),
-            typed_here=not foreign and not scanned_ballots(self.desk, self.desk.election()),
+            typed_here=canvass is not None and not foreign and not scanned_ballots(self.desk, canvass.election),
             asked=[self.pages.text(one) for one in asked if one not in lines],
             ruled="".join(rulings_followed(record, self.pages.translate) if record else ()).splitlines(),
             unused=[one.render(self.pages.translate) for one in account(unused, whole=True)],

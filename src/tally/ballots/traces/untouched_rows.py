@@ -19,7 +19,7 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, error, info, warning
 from tally.sheets.grid import Grid
 
-_NOBODY = ("无", "没有", "(无)")
+_NOBODY = ("无", "(无)")
 _FEW = 3  # candidates, all of whom an elector may well oppose; ballots, all of which may be blank
 
 

@@ -18,7 +18,7 @@ from tally.domain.regex import regex
 from tally.folder.both_lists import A_SHEET_EACH, in_both_lists
 from tally.folder.candidate_notes import called_written_in, somebody_left
 from tally.folder.candidates import called_the_other_s, read_candidates
-from tally.folder.seats_said import other_seats, other_total, out_of, to_elect
+from tally.folder.seats_said import in_a_column, other_seats, other_total, out_of, to_elect
 from tally.folder.settings_file import SettingsFile
 from tally.folder.withdrawn import candidates_meant, withdrawn_nobody
 from tally.names.normalise import name_key
@@ -186,6 +186,7 @@ def _candidates(
     if "seats" in values and "previous" not in file.values and file.values.get("stage", Stage.FORMAL) == Stage.FORMAL:
         around = (*table.rows[:_TITLES], *table.rows[-_TITLES:])
         titles = [as_stated(text) for row in around if sum(map(bool, row)) <= 2 for text in row]
+        titles += in_a_column(table.rows[: _TITLES + 1])
         if said := other_seats([*to_elect(titles), *out_of(titles, len(found.candidates))], [values["seats"]]):
             words = say("候选人名单上写着“{text}”，这里却是{seats}名", text=said, seats=values["seats"])
             file.warn("T878", f"{path}.seats", words, say("对照选举办法，核对应选名额"))

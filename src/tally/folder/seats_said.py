@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
+from itertools import pairwise
 
 from tally.domain.numerals import number_in_words
 from tally.domain.regex import regex
@@ -18,6 +19,7 @@ _TOTAL = regex(
     rf"(?:[合共总]计|共有?|(?<![记长席])候选人)[:：\s]*{_NUMBER}[名人]"
     rf"|(?<=[单人选])[(（]{_NUMBER}[名人][)）]"
 )
+_OF_SEATS = regex("应选(名额|人数)?|(委员)?职数|选举方式")  # headings
 _BARE_TOTAL = regex(r"^[合共总]计[:：]?\d{1,6}$")
 _BY_SEX = regex(rf"男性?{_NUMBER}[名人][，,、\s]*女性?{_NUMBER}[名人]")
 _OUT_OF = regex(rf"(?<![\d第]){_NUMBER}\s?选\s?{_NUMBER}(?![\d年月组区号])")
@@ -30,6 +32,18 @@ def to_elect(texts: Iterable[str]) -> Iterator[tuple[str, int]]:
     [('应选七名', 7), ('选6人', 6), ('设委员4名', 4)]
     """
     return ((said[0], _number(said[1])) for text in texts for said in _TO_ELECT.finditer(text))
+
+
+def in_a_column(rows: Sequence[Sequence[str]]) -> Iterator[str]:
+    """Yield what a column 应选名额 or 选举方式 says beside the first person, as a title would say it.
+
+    >>> [*in_a_column([("姓名", "应选 名额", "选举方式"), ("甲一", "8", "9选8")])]
+    ['应选8名', '9选8']
+    """
+    for headings, first in pairwise(rows):
+        for heading, text in zip(headings, first, strict=False):
+            if _OF_SEATS.fullmatch("".join(heading.split())) and text:
+                yield f"应选{text}名" if text.isdecimal() else text
 
 
 def for_office(texts: Iterable[str], office: str) -> Iterator[tuple[str, int]]:

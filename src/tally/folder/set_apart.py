@@ -8,6 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
+from statistics import mode
 
 from tally.domain.election import Election
 from tally.domain.frozen import frozen
@@ -31,6 +32,7 @@ _LEAVES = regex(
 )
 _MAY_LEAVE = regex("淘汰|落选|被差|差额?[掉下]|调[离出]")  # or did so years ago
 _OF_A_LIFE = regex("[上历往]一?届|曾|原单位|原岗")
+_OF_ORIGIN = regex(r"(所[在属])?(乡镇|街道|乡镇\W?街道\W?|党工?委)|届[次别]|版本|批次|班子|选举")  # headings
 _OF_THOSE_WHO_STAND = regex(  # sheets
     r"(?i)书记|主席|[镇乡]长|领导|班子|简[历介]|新[进提]|[留现连]任|裁定|[监计]票|少数民族|女|委员$|^(sheet|工作表)"
 )
@@ -107,7 +109,8 @@ def _leaving(text: str) -> str:
 
 
 def _in_columns(table: Table, cells: _Cells) -> Iterator[Apart]:
-    """Yield the few who have a tick where all others have a no or nothing, or the other way round."""
+    """Yield the few who have a tick where all others have a no or nothing, or the other way round; and those who are of
+    another town or term, as a row too many from the county's table is."""
     top, few = min(row for row, _ in cells.values()), min(_FEW, len(cells) // 3)
     head = next((row for row in reversed(range(top)) if any(table.rows[row])), None)
     for column, heading in enumerate(table.rows[head][:_COLUMNS]) if head is not None else ():
@@ -118,6 +121,11 @@ def _in_columns(table: Table, cells: _Cells) -> Iterator[Apart]:
         if words := _leaving(heading):
             ticked = tuple(name for name, text in filled.items() if _YES.fullmatch(text) or _A_DAY.fullmatch(text))
             yield from [Apart(where, words, ticked, gone=True)] if 0 < len(ticked) <= len(without) else ()
+        elif _OF_ORIGIN.fullmatch(heading.strip()) and filled:
+            usual = mode(filled.values())
+            others = {name: text for name, text in filled.items() if text != usual}
+            words = f"{heading.strip()}：{'、'.join(dict.fromkeys(others.values()))}"
+            yield from [Apart(where, words, (*others,), gone=False)] if 0 < len(others) <= few else ()
         elif all(map(_YES.fullmatch, filled.values())) and 0 < len(odd := min((*filled,), without, key=len)) <= few:
             describes = _OF_A_LIFE.search(heading) or not puts_in_doubt(heading.strip())
             yield from () if describes else [Apart(where, heading.strip(), odd, gone=False)]

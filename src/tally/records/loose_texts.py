@@ -44,11 +44,10 @@ def is_a_usual_paper(path: Path) -> bool:
 def concerns_the_count(path: Path, election: Election) -> bool:
     """Whether a file corrects single ballots or names a candidate; one of the usual papers, with votes or as gone."""
     text = re.sub(r"[^\S\n]", "", text_of(path))
-    names = "|".join(re.escape("".join(who.name.split())) for one in election.contests for who in one.candidates)
+    names = _any_candidate(election)
     if _EARLIER.search(path.stem) and election.stage is Stage.FORMAL:
         return False
-    gone = rf"取消.{{0,4}}({names})|({names})(同志)?[^，。\n]{{0,6}}(退出|不再作为|资格.{{0,2}}取消)"
-    named = rf"({names})\D{{0,8}}\d+票|{gone}" if is_a_usual_paper(path) else names
+    named = rf"({names})\D{{0,8}}\d+票|{_gone(names)}" if is_a_usual_paper(path) else names
     if not (names and re.search(named, text)):
         lines = [line for line in text.splitlines() if "票" in line]
         return any(
@@ -56,6 +55,20 @@ def concerns_the_count(path: Path, election: Election) -> bool:
         )
     # An entry saved as text is held against the count like any other.
     return path.suffix.lower() != ".txt" or not read_ballot_file(election, SheetPath(path), entry=True).piles
+
+
+def on_leaving(path: Path, election: Election) -> list[str]:
+    """Return the clauses of a file in which a candidate is said to leave."""
+    clauses = re.split("[，。；\n]", re.sub(r"[^\S\n]", "", text_of(path)))
+    return [*filter(re.compile(_gone(_any_candidate(election))).search, clauses)]
+
+
+def _any_candidate(election: Election) -> str:
+    return "|".join(re.escape("".join(who.name.split())) for one in election.contests for who in one.candidates)
+
+
+def _gone(names: str) -> str:
+    return rf"取消.{{0,4}}({names})|({names})(同志)?[^，。\n]{{0,6}}(退出|不再作为|不作为候选|资格.{{0,2}}取消)"
 
 
 def other_figures_in(

@@ -32,7 +32,10 @@ _OF_REMARKS = regex("|其[他它]|附?注|提示|备注.{1,2}|(调整|变[动更
 _A_TITLE = regex(
     "(?s)(?!.*(初步|考察|草案|讨论稿|推荐|[候替递]补|备选|[镇乡]长|主席)).*名单"
 )  # of the list itself, and not of one that came before it
-_LEADS = regex("(党委)?副?书记|纪委书记|.*[差等]额")  # remarks of those who stand like all others
+_STANDS = regex(
+    "(拟任)?(副?书记|纪委书记|委员|(正式|新?提名|推荐|(候选人)?预备)?(候选人|人选))|.*([差等]额|[留连]任|新进)"
+)
+_OF_A_ROLE = regex("候选人|人选|拟任|工作人员")
 _ON_EVERY_LIST = regex(
     r"\W*(按?姓氏笔[画划]\w{0,3}|(填[报表写]|制表|审核|联系|报送|负责)?(人|单位|日期|时间|电话)"
     r"(\W?盖章\W?)?[:：][^\s，。；]{0,24}|[-\d年月日]{8,11})\W*"
@@ -116,6 +119,8 @@ def remarks_on_candidates(election: Election, said: Iterable[Problem]) -> Iterat
         times = Counter(who.remark for who in contest.candidates)
         rare = [who for who in contest.candidates if 2 * times[who.remark] <= times.total() and who.name not in told]
         called = any(text.endswith("候选人") and 2 * often > times.total() for text, often in times.items())
-        odd = (who for who in rare if not describes(who.remark, (who,)) or (called and not _LEADS.match(who.remark)))
+        others = [who for who in rare if not _STANDS.match(who.remark.replace(contest.office[:2], "", 1))]
+        roles = [who for who in others if called or _OF_A_ROLE.search(who.remark)]
+        odd = (who for who in rare if who in roles or not describes(who.remark, (who,)))
         if texts := tuple(quoted_line([who.name, who.remark or "—"]) for who in odd):
             yield Unused(f"{contest.office}候选人", texts, len(texts), REMARK_HEADING)

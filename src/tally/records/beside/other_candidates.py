@@ -25,6 +25,7 @@ from tally.sheets.workbook import open_workbook
 
 A_LIST = regex(r"(?i)(?!.*(初步|预备|推荐|预选|旧)).*(候选人|candidate).*\.(xlsx?|et|ods|csv)")
 _ANY_LIST = regex(r"(?i)(?!.*(初步|预备|推荐|预选|旧|当选)).*(名单|批复|人选).*\.(xlsx?|et|ods|csv)")
+_A_DOCUMENT = regex("(?!.*(初步|预备|推荐|预选|旧|当选)).*候选人.*")  # that lists them
 OF_OTHERS = regex("上一?届|[现连留]任|主席团|简[历介]")  # lists on which most candidates stand anyway
 _EARLIER = regex("初步|预备|推荐|预选|[旧原]|前[)）]?$")
 _FINAL = regex("定稿|终稿|最[终新]|正式|(调整|修改|批复)后")
@@ -38,6 +39,13 @@ _REMEDY = say("退出的，写 withdrawn，再核对差额；没有退出的，�
 def margin_in_doubt(election: Election, asked_about: Collection[str] = ()) -> Iterator[Problem]:
     """Warn of such traces (T885), but for people who are `asked_about` elsewhere, by key."""
     book, notes, lists = rule_book(election), dict(notes_in(election)), dict(_other_lists(election))
+    if documents := sorted(election.folder.glob("[!~.]*.docx"))[:_FILES]:  # else no array library is loaded
+        from tally.records.loose_texts import on_leaving, text_of
+
+        notes |= {path.name: on_leaving(path, election) for path in documents if not OF_OTHERS.search(path.stem)}
+        final = (path for path in documents if _FINAL.search(path.stem) and _A_DOCUMENT.fullmatch(path.stem))
+        keys = [name_key(who.name) for contest in election.contests for who in contest.candidates]
+        lists |= {path.name: {*filter("".join(text_of(path).split()).__contains__, keys)} for path in final}
     for contest in election.contests:
         margin = contest_surplus(book, election, contest)
         if margin.holds and surplus_is_required(book, election, contest):

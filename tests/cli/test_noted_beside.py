@@ -8,6 +8,7 @@ from pathlib import Path
 
 import openpyxl
 import pytest
+from docx import Document
 from openpyxl.drawing.image import Image
 from PIL.Image import new
 
@@ -154,3 +155,76 @@ def test_a_stray_cell_a_million_rows_down(sheet: str, status: int, tmp_path: Pat
     book.save(tmp_path / "candidates.xlsx")
     run = tally("verify-margin", cwd=tmp_path)
     assert (run.status, "T310" if status else "T885") == (status, run.err.split()[1])
+
+
+@pytest.mark.parametrize(
+    ("heading", "usual", "last", "shown"),
+    [
+        ("乡镇", ["样板镇"] * 5, "高庄镇", "“乡镇：高庄镇”"),
+        ("届次", ["五届"] * 5, "四届", "“届次：四届”"),
+        ("乡镇", [*"甲甲乙乙丙"], "丁", ""),
+        ("学历", ["本科"] * 5, "大专", ""),
+        ("调整意见", ["留任", "留任", "提拔", "留任", "新提名"], "改任非领导职务", "T279"),
+        ("备注", [""] * 5, "县党代表候选人", "“己六 县党代表候选人”"),
+        ("备注", [""] * 5, "拟任党委副书记", ""),
+    ],
+)
+def test_a_row_too_many_from_another_table(
+    heading: str, usual: list[str], last: str, shown: str, tmp_path: Path
+) -> None:
+    said = of_the_last(tmp_path, heading, usual, last)
+    assert shown in said if shown else not said
+
+
+@pytest.mark.parametrize(
+    ("heading", "usual", "last", "code"),
+    [
+        ("应选名额", [4] * 5, 4, "T878"),
+        ("选举方式", ["6选4", *[""] * 4], "", "T878"),
+        ("应选名额", [5] * 5, 5, ""),
+        ("类别", ["书记", "副书记", "委员", "委员", "委员"], "列席", "T279"),
+        ("党派", ["中共"] * 5, "民盟", "T279"),
+        ("单位及职务", ["副镇长"] * 5, "副镇长（党外干部）", "T279"),
+        ("单位及职务", ["副镇长"] * 5, "统战干事（党外干部工作）", ""),
+    ],
+)
+def test_a_column_that_speaks_against_the_margin(
+    heading: str, usual: list[object], last: object, code: str, tmp_path: Path
+) -> None:
+    assert of_the_last(tmp_path, heading, usual, last).split()[1:2] == [code] * bool(code)
+
+
+@pytest.mark.parametrize(
+    ("name", "text", "warned"),
+    [
+        ("候选人名单（定稿）", "、".join((*SIX[:5], "庚七", "辛八")), True),
+        ("候选人名单（定稿）", "、".join(" ".join(who) for who in (*SIX, "庚七", "辛八")), False),
+        ("初步候选人名单（定稿）", "、".join((*SIX[:5], "庚七", "辛八")), False),
+        ("主持词", "己六同志已书面提出不作为候选人，主席团同意。", True),
+        ("主持词", f"候选人是{'、'.join(SIX)}。请列席人员退出会场。", False),
+    ],
+)
+def test_a_word_file_beside_the_list(name: str, text: str, warned: bool, tmp_path: Path) -> None:
+    (document := Document()).add_paragraph(text)
+    document.save(str(a_folder(tmp_path, names=(*SIX, "庚七", "辛八"), seats=6) / f"{name}.docx"))
+    run = tally("verify-margin", cwd=tmp_path)
+    assert ("己六不再是党委委员候选人" in run.err) is warned
+
+
+@pytest.mark.parametrize(
+    ("prefix", "warned"), [("撕毁", True), ("抽查", True), ("试", True), ("流动", False), ("二组", False)]
+)
+def test_a_few_numbers_that_begin_with_a_word(prefix: str, warned: bool, tmp_path: Path) -> None:
+    *rows, eighth, ninth = ballot_rows(TEN)
+    a_workbook(
+        a_folder(tmp_path) / "b.xlsx", {"党委委员": [*rows, (f"{prefix}1", *eighth[1:]), (f"{prefix}2", *ninth[1:])]}
+    )
+    assert (f"A10“{prefix}1”" in tally("count", "b.xlsx", cwd=tmp_path).err) is warned
+
+
+@pytest.mark.parametrize(("people", "shown"), [(1, True), (26, False)])
+def test_the_same_name_beside_many_numbers_is_no_roster(people: int, shown: bool, tmp_path: Path) -> None:
+    names = [f"{surname}建{given}" for surname in "赵钱孙李周吴郑" for given in "国华军平"]
+    lines = [("票号", "姓名"), *((at + 1, names[at % people]) for at in range(26))]
+    a_workbook(a_folder(tmp_path) / "b.xlsx", {"党委委员": ballot_rows(TEN), "Sheet2": lines})
+    assert ("赵建国" in tally("count", "b.xlsx", cwd=tmp_path).account) is shown

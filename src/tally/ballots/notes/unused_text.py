@@ -15,7 +15,7 @@ import numpy as np
 
 from tally.ballots.addresses import masked, without_addresses
 from tally.ballots.answers.senders import TOOK
-from tally.ballots.ballot_columns import REMARK_HEADING
+from tally.ballots.ballot_columns import NUMBER_HEADING, REMARK_HEADING
 from tally.ballots.foot import is_called_total
 from tally.ballots.form_headings import ACCOUNT
 from tally.ballots.headings import HINTS, NEVER_READ, folded, is_write_in
@@ -101,11 +101,16 @@ def whole_sheet(grid: Grid, own: Sequence[str], *, a_list: bool = False) -> Iter
 
 
 def _sums_up(heading: str, rows: Sequence[Sequence[str]], own: Sequence[str]) -> bool:
-    """Whether a sheet is of the candidates' votes, and no list of who has voted how: few other people stand in it."""
+    """Whether a sheet is of votes, and no list of who has voted how: few other people stand in it, or the same few
+    again and again, as those written in do."""
     people = {*map(name_key, own)}
     theirs = sum(not people.isdisjoint(map(name_key, texts)) and any(map(str.isdecimal, texts)) for texts in rows)
-    others = sum(any(is_likely_name(text) and name_key(text) not in people for text in texts) for texts in rows)
-    return others < theirs and _OF_VOTES.match(heading) is not None
+    others = Counter(name_key(text) for texts in rows for text in texts if is_likely_name(text))
+    strangers = sum(times for key, times in others.items() if key not in people)
+    written_in = (
+        NUMBER_HEADING in heading and max(map(len, rows)) <= _HEADINGS and 4 * len(others) <= others.total() > 0
+    )
+    return written_in or (strangers < theirs and _OF_VOTES.match(heading) is not None)
 
 
 def _beside_cells(grid: Grid, *, private: bool) -> Iterator[str]:

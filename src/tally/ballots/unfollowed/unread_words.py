@@ -75,6 +75,7 @@ _CORRECTS = (
 _AFTER_A_NUMBER = (
     r"^\d+([x×*]\d+|\W*(?![甲乙丙丁之]|流动)[\u4e00-\u9fff×]\D*|\((?!1\))\d+人?\)|['’′])$|^[新补改重疑]\D?\d+$"
     r"|^(\W+|x|[作报]?废票?|删除?|无效票?|错)\W?\d+$|^\d+(\W+|x)$|^\W\d+\W$"  # struck, ringed or flagged by a sign
+    r"|^(?![流甲乙丙丁第分]|练习|测试|.?例|\D*[组箱团点场村])[\u4e00-\u9fff]{1,3}\W?\d+$"  # a heap of another kind: 撕毁1, 抽查1
 )
 _ON_BOTH = r"\d号[^。]{0,30}(两[种类]|党委.{0,4}纪委)[^。，,]{0,8}(?<!部分)(无效|作废)"  # one sheet cannot show that
 _IF_NONE = r"[如若]?(没有|无)的?，?[请则可]?(填写?\W?无\W?|不填|留空|跳过)"  # what a form tells its electors

@@ -11,7 +11,7 @@ from tally.domain.problem import Problem
 from tally.sheets.extent import Allowance
 from tally.sheets.looks.colours import unstressed
 from tally.sheets.markup.sheet_scan import Scan
-from tally.sheets.table import Table
+from tally.sheets.table import Area, Table
 
 if TYPE_CHECKING:
     from tally.sheets.grid import Grid
@@ -73,8 +73,25 @@ class StoredWorkbook:
         return grid.with_scan(stored.scan, stored.visible)
 
 
+def _uncovered(rows: tuple[tuple[str, ...], ...], merged: Iterable[Area]) -> tuple[tuple[str, ...], ...]:
+    """Return rows without what a merged cell hides: a format painter keeps the other texts under it."""
+    seen, left = [*rows], MOST_STORED_CELLS  # areas may overlap, and be many
+    for area in (area for area in merged if area.first_row < len(rows)):
+        columns = slice(area.first_column, area.last_column + 1)
+        lines = range(area.first_row, min(area.last_row + 1, len(rows)))
+        if (left := left - len(lines) * max(len(rows[area.first_row]), 1)) < 0:
+            break
+        shown = rows[area.first_row][columns][:1]
+        for at in (at for at in lines if not {"", *shown}.issuperset(seen[at][columns])):
+            cells = [*seen[at]]
+            cells[columns] = (text if text in shown else "" for text in cells[columns])
+            seen[at] = (*cells,)
+    return (*seen,)
+
+
 def table_as_seen(file: str, sheet: str, rows: tuple[tuple[str, ...], ...], scan: Scan) -> Table:
     """Return a small sheet as a person sees it, with what the scan of it found."""
+    rows = _uncovered(rows, scan.merged) if scan.merged else rows
     if not scan.looks and not scan.conditions:
         return Table(
             file,

@@ -45,9 +45,9 @@ def write_ballots(desk: Desk, election: Election) -> list[str]:
         return [str(scanned)]
     if is_foreign(desk.folder):
         raise Problems([_foreign()])
+    logs = {path.name: sha256(path) for path in sorted((desk.folder / ENTRIES).glob(f"*{SUFFIX}"))}
     if not any(desk.typed(contest, typist).ballots for contest in contests for typist in (FIRST, SECOND)):
         refuse(_nothing_typed(contests))
-    logs = {path.name: sha256(path) for path in sorted((desk.folder / ENTRIES).glob(f"*{SUFFIX}"))}
     refuse(problem for contest in contests for problem in _too_few_boxes(desk, contest))
     double = any(map(desk.is_double, contests))
     refuse(problem for contest in contests if double for problem in _unsettled(desk, contest))

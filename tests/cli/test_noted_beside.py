@@ -183,6 +183,9 @@ def test_a_row_too_many_from_another_table(
         ("选举方式", ["6选4", *[""] * 4], "", "T878"),
         ("应选名额", [5] * 5, 5, ""),
         ("类别", ["书记", "副书记", "委员", "委员", "委员"], "列席", "T279"),
+        ("单位及职务", ["副镇长"] * 5, "党政办主任（候补）", "T279"),
+        ("考察结果", ["优秀", "优秀", "优秀", "称职", "称职"], "称职", ""),
+        ("考察结果", ["称职"] * 5, "不称职", "T279"),
         ("党派", ["中共"] * 5, "民盟", "T279"),
         ("单位及职务", ["副镇长"] * 5, "副镇长（党外干部）", "T279"),
         ("单位及职务", ["副镇长"] * 5, "统战干事（党外干部工作）", ""),
@@ -228,3 +231,47 @@ def test_the_same_name_beside_many_numbers_is_no_roster(people: int, shown: bool
     lines = [("票号", "姓名"), *((at + 1, names[at % people]) for at in range(26))]
     a_workbook(a_folder(tmp_path) / "b.xlsx", {"党委委员": ballot_rows(TEN), "Sheet2": lines})
     assert ("赵建国" in tally("count", "b.xlsx", cwd=tmp_path).account) is shown
+
+
+@pytest.mark.parametrize(
+    ("form", "last", "warned"),
+    [
+        *(("A{}", last, True) for last in ("A10有记号", "A5改", "A10（无章）", "A10?", "破损1")),
+        ("{}号", "10号有记号", True),
+        ("高庄{}", "列席1", True),
+        *(("A{}", last, False) for last in ("A10", "A9甲", "B1（二组）", "流动1")),
+        ("第{}张", "第10张", False),
+    ],
+)
+def test_words_in_one_of_many_numbers_with_a_team(form: str, last: str, warned: bool, tmp_path: Path) -> None:
+    head, *rows = ballot_rows(TEN)
+    numbered = [(last if row[0] == 10 else form.format(row[0]), *row[1:]) for row in rows]
+    a_workbook(a_folder(tmp_path) / "b.xlsx", {"党委委员": [head, *numbered]})
+    assert (f"A11“{last}”" in tally("count", "b.xlsx", cwd=tmp_path).err) is warned
+
+
+def test_a_name_under_a_merged_cell(tmp_path: Path) -> None:
+    path = a_workbook(a_folder(tmp_path) / "candidates.xlsx", {"党委委员": [("姓名",), *zip(SIX)]})
+    book = openpyxl.load_workbook(path)
+    book["党委委员"].merged_cells.add("A6:A7")  # as a format painter does: what is covered stays
+    book.save(path)
+    assert tally("verify-margin", "--json", cwd=tmp_path).json[0]["candidates"] == 5
+
+
+@pytest.mark.parametrize(("covered", "status"), [("有效", 1), ("无效", 0)])
+def test_a_ruling_under_a_merged_cell(covered: str, status: int, tmp_path: Path) -> None:
+    lines = [("党委委员", at, "", ruled, "罗白云", "有记号") for at, ruled in ((7, "无效"), (8, covered))]
+    rulings = [("选票类别", "票号", "列", "认定为", "裁定人", "理由"), *lines]
+    path = a_workbook(a_folder(tmp_path) / "b.xlsx", {"党委委员": ballot_rows(TEN), "裁定": rulings})
+    book = openpyxl.load_workbook(path)
+    book["裁定"].merged_cells.add("D2:D3")
+    book.save(path)
+    assert tally("count", "b.xlsx", cwd=tmp_path).status == status
+
+
+def test_a_guest_who_signs_as_one(tmp_path: Path) -> None:
+    rows = [
+        (f"2026/11/20 10:0{at}", f"{'列席' * (at == 3)}{who}建国", "甲一、乙二") for at, who in enumerate("赵钱孙李周")
+    ]
+    a_workbook(a_folder(tmp_path, present=5) / "b.xlsx", {"S": [("提交时间", "提交者", "党委委员（多选）"), *rows]})
+    assert "T877" in tally("count", "b.xlsx", cwd=tmp_path).err

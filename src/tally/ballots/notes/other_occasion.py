@@ -38,7 +38,7 @@ _LATER_VOTE = regex(
 )
 _NO_TEAM = regex(r"^(模板|填[写表]说明)$|重[投选]票?[)）]?$")
 _NOT_THE_FORM = regex("(测试|试[投填]|旧|作废|勿用)[版用]?")  # in brackets behind a question
-_GUESTS = regex(r"\s*(列席|特邀|旁听)(人员|代表团?|组|团)?的?(选?票)?\s*")
+_GUESTS = regex(r"\s*(列席|特邀|旁听|嘉宾|预备党员)(人员|代表团?|组|团)?的?(选?票)?\s*")
 _OF_DELEGATES = regex("^(?!.*委员).*(出席.{1,20}会议?的?代表|[县区市旗级](党|人大|党代会)代表(?!大会|团))")
 _DAY = regex(r"(?:(20\d\d)年)?(\d\d?)月(\d\d?)[日号]")
 _OF_THE_FORM = regex(r"[制印]|通过|批[复准]|[日号]\s*[-—–~～至到]")  # when it was made; a congress of several days
@@ -127,9 +127,8 @@ def of_guests(grid: Grid, file: str, piles: Sequence[AnyPile]) -> list[Problem]:
     teams = sorted({team for pile in piles for team in (pile.teams if isinstance(pile, Batch) else [pile.team])})
     titled = (part for title in _over_headings(grid) for part in re.split("[()（）]", title))
     senders = noted_columns([*map(folded, grid.row_texts(0))]) if grid.rows else ()
-    noted = (
-        note for at in sorted(senders) for code in grid.used(grid.codes[at]) for note in NOTE.findall(grid.texts[code])
-    )
+    signed = (grid.texts[code] for at in sorted(senders) for code in grid.used(grid.codes[at]))
+    noted = (note for text in signed for note in (*NOTE.findall(text), text[:2]))  # 某某（列席）, 列席某某
     for word in filter(_GUESTS.fullmatch, (file, grid.sheet, *teams, *titled, *noted) if piles else ()):
         found = say("有选票写着“{text}”，也已计入；列席的人没有选举权", text=word.strip())
         return [warning("T877", grid.place(), found, say("不是选举人的票，不要录入；是选举人的，不用改"))]

@@ -42,6 +42,7 @@ from tally.domain.election import Contest
 from tally.domain.legend import fold
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, info, warning
+from tally.domain.regex import regex
 from tally.domain.text_width import quoted
 from tally.names.brackets import describes
 from tally.sheets.grid import Grid
@@ -75,8 +76,11 @@ _CORRECTS = (
 _AFTER_A_NUMBER = (
     r"^\d+([x×*]\d+|\W*(?![甲乙丙丁之]|流动)[\u4e00-\u9fff×]\D*|\((?!1\))\d+人?\)|['’′])$|^[新补改重疑]\D?\d+$"
     r"|^(\W+|x|[作报]?废票?|删除?|无效票?|错)\W?\d+$|^\d+(\W+|x)$|^\W\d+\W$"  # struck, ringed or flagged by a sign
-    r"|^(?![流甲乙丙丁第分]|练习|测试|.?例|\D*[组箱团点场村])[\u4e00-\u9fff]{1,3}\W?\d+$"  # a heap of another kind: 撕毁1, 抽查1
+    r"|^(?![流甲乙丙丁第分预旧样上党纪]|练习|测试|.?例|\D*[组箱团点场村])[\u4e00-\u9fff]{1,3}\W?\d+$"  # 撕毁1
 )
+_BEHIND = regex(r"\d[号张]?+\s*+((?![甲乙丙丁之A-Wa-w]|\D*[组箱团点场]\W?$)\D+)$")
+_A_FLAW = regex("列席|旁听|特邀|破损|撕|有?记号|涂改|问题|争议|存疑|无章|签名|抽查|复核")
+_A_HALL = 4096  # ballots
 _ON_BOTH = r"\d号[^。]{0,30}(两[种类]|党委.{0,4}纪委)[^。，,]{0,8}(?<!部分)(无效|作废)"  # one sheet cannot show that
 _IF_NONE = r"[如若]?(没有|无)的?，?[请则可]?(填写?\W?无\W?|不填|留空|跳过)"  # what a form tells its electors
 _A_CHECK_LIST = "票号 是否已?(抽查|复核|核对|录入)"
@@ -213,7 +217,19 @@ def _within_numbers(tables: Sequence[Grid], piles: Sequence[Pile]) -> dict[Cell,
                     or re.search(_AFTER_A_NUMBER, str(number_key(text)))
                 ):
                     found[table.cell_of(row, column)] = text
+            found |= {table.cell_of(row, column): odd[row] for row in _with_more_words(odd, len(numbers))}
     return found
+
+
+def _with_more_words(numbers: Mapping[int, str], ballots: int) -> list[int]:
+    """Return the rows of the few 票号 that go on with words (C37有记号), or begin with a flaw (破损1), where most have
+    a team or a unit in them."""
+    if not ballots <= 2 * len(numbers) <= 2 * _A_HALL:
+        return []
+    behind = {row: said[1] for row, text in numbers.items() if (said := _BEHIND.search(text))}
+    ending = [*behind] if 2 * len(behind) < ballots else []
+    beginning = [row for row, text in numbers.items() if _A_FLAW.match(text)]
+    return ending + (beginning if 2 * len(beginning) < ballots else [])
 
 
 def _headings(grid: Grid, piles: Sequence[Pile]) -> set[str]:

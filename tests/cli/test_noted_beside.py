@@ -275,3 +275,9 @@ def test_a_guest_who_signs_as_one(tmp_path: Path) -> None:
     ]
     a_workbook(a_folder(tmp_path, present=5) / "b.xlsx", {"S": [("提交时间", "提交者", "党委委员（多选）"), *rows]})
     assert "T877" in tally("count", "b.xlsx", cwd=tmp_path).err
+
+
+@pytest.mark.parametrize(("seated", "asked"), [(4, True), (3, False)])
+def test_two_thirds_make_a_list_one_of_seats(seated: int, asked: bool, tmp_path: Path) -> None:
+    posts = ["党委委员"] * seated + [""] * (5 - seated)
+    assert ("T279" in of_the_last(tmp_path, "拟任职务", posts, "另有任用")) is asked

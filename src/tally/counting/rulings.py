@@ -184,7 +184,9 @@ def not_once(
         hits = tuple(name for name, some in used if ruling in some)
         if not hits:
             found = say("{office}没有票号为{ballot}的选票", office=contest.office, ballot=ruling.ballot)
-            remedy = say("核对选票类别和文件；票号照录入表里的写，带着组别的也写上；没有票号一列的，先加上")
+            remedy = say(
+                "核对选票类别和文件；票号照录入表里的写，带着组别的也写上；没有票号一列的，先加上；那一行删去了的，这条也删去"
+            )
             if re.search(r"\d[、,，\s]+\d", ruling.ballot):
                 remedy = say("一条裁定只写一个票号；几张票的，各写一条")
             elif re.fullmatch(r"\d{4}-\d\d-\d\d", ruling.ballot):

@@ -257,6 +257,7 @@ def contest_view(contest: Part, record: Part, text: Text) -> ContestView:
             [candidate["name"] for candidate in contest["candidates"]],
             contest["seats"],
             contest.get("writein_boxes", 0),
+            rehearsal=record["election"]["mode"] == "rehearsal",
         ),
         piles=tuple(
             sorted(

@@ -14,7 +14,7 @@ from typing import Any
 
 _CROCKFORD = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"
 _WORDS = {None: "null", True: "true", False: "false"}
-BALLOT_MARK = "TALLY-"
+BALLOT_MARK, REHEARSAL_MARK = "TALLY-", "TALLY+"
 
 
 def canonical(record: Mapping[str, object]) -> bytes:
@@ -108,11 +108,13 @@ def _in_fours(letters: str) -> str:
     return "-".join(letters[start : start + 4] for start in range(0, len(letters), 4))
 
 
-def ballot_code(kind: str, office: str, candidates: Sequence[str], seats: int, writein_boxes: int) -> str:
+def ballot_code(
+    kind: str, office: str, candidates: Sequence[str], seats: int, writein_boxes: int, *, rehearsal: bool = False
+) -> str:
     """Return what the QR code of a ballot says, the same on each: the kind, and a code of what is printed on it.
 
     >>> ballot_code("DW", "党委委员", ["王小满", "白露"], 1, 1)
     'TALLY-DW9AK538KQ'
     """
     printed = json.dumps([office, list(candidates), seats, writein_boxes], ensure_ascii=False, separators=(",", ":"))
-    return f"{BALLOT_MARK}{kind}{_letters(printed.encode('utf-8'), 8)}"
+    return f"{REHEARSAL_MARK if rehearsal else BALLOT_MARK}{kind}{_letters(printed.encode('utf-8'), 8)}"

@@ -7,22 +7,25 @@ from dataclasses import replace
 from itertools import chain, count
 from pathlib import Path
 
-from tally.ballots.ballot_columns import NUMBER_HEADING
 from tally.ballots.ballot_file import SCANNED_PAGES
+from tally.ballots.ballot_numbers import in_short
+from tally.ballots.foot import is_called_total
 from tally.ballots.headings import COVER, NEVER_READ
 from tally.ballots.rulings.rulings_file import FILE, open_lines, read_rulings
 from tally.ballots.rulings.rulings_file import SHEET as RULINGS
+from tally.counting.twice.scanned_twice import of_workbook
 from tally.documents.entries.ballot_sheets import sheet_title
 from tally.domain.election import Contest, Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error, refuse, warning
-from tally.scanning.pages import PageAt
+from tally.scanning.pages import PageAt, in_order
 from tally.scanning.reading import TRACED, PageKind, PageRead
 from tally.scanning.workbook import PAGE_HEADINGS, Lines, Sheets, headings_of
 from tally.sheets.table import Table
 from tally.sheets.workbook import open_workbook
 
 _TRACES = "笔迹"
+_RULING_COLUMNS = 6  # before the picture
 
 
 def read_earlier(election: Election, path: Path) -> Sheets:
@@ -36,7 +39,7 @@ def read_earlier(election: Election, path: Path) -> Sheets:
     for contest in election.contests:
         lines = tables.get(sheet_title(contest), ())
         rows[contest.id] = (headings_of(contest), *_ballots(contest, lines))
-    rulings = tuple(tuple(line[:6]) for line in tables.get(RULINGS, ())[1:] if any(line[:6]))
+    rulings = tuple(tuple(line[:_RULING_COLUMNS]) for line in tables.get(RULINGS, ())[1:] if any(line))
     columns = len(PAGE_HEADINGS) - 1
     pages = tuple(
         (*line, *[""] * columns)[:columns] for line in tables.get(SCANNED_PAGES, ())[1:] if any(line[:columns])
@@ -56,20 +59,38 @@ def _would_be_lost(election: Election, sheets: Mapping[str, Table]) -> Iterator[
             known = {at for at, text in enumerate(sheet.rows[0]) if text.strip() in (*own[name], *NEVER_READ)}
             rows = ((number, row) for number, row in enumerate(sheet.rows) if number and row)
             cells |= {(number, at) for number, row in rows for at, text in enumerate(row) if text and at not in known}
+        if name in (RULINGS, SCANNED_PAGES):
+            cells |= _written_beside(sheet, _RULING_COLUMNS if name == RULINGS else len(PAGE_HEADINGS) - 1)
         if name not in (*own, RULINGS, COVER, SCANNED_PAGES) and any(map(any, sheet.rows)):
             cells = {(0, 0)}
         yield from (error("T832", sheet.place(*at), found, remedy) for at in sorted(cells))
 
 
-def decided_elsewhere(election: Election, path: Path) -> list[Path]:
-    """Return the file of rulings if boxes of this scan were decided in it: a new scan numbers the ballots anew."""
+def _written_beside(sheet: Table, columns: int) -> set[tuple[int, int]]:
+    """Return the cells right of so many columns, and the rows of the sheet 页 that are no page's."""
+    rows = [*enumerate(sheet.rows)][1:]
+    cells = {(number, at) for number, row in rows for at, text in enumerate(row) if text and at >= columns}
+    strange = (number for number, row in rows if any(row) and not "".join(row[1:2]).isdecimal())
+    return cells | {(number, 0) for number in strange if sheet.sheet.strip() == SCANNED_PAGES}
+
+
+def rulings_kept(election: Election) -> Iterator[Problem]:
+    """Warn of rulings that stay where ballots are numbered anew (T832): they may be meant for other files."""
+    if numbers := [*dict.fromkeys(ruling.ballot for ruling in read_rulings(election).rulings)]:
+        found = say("票号已经重编，这里却还有对票号{numbers}的裁定，可能落到别的票上", numbers=in_short(numbers))
+        yield warning("T832", FILE, found, say("是对上次扫描的票作的，照“页”表找到那几张票，改成现在的票号"))
+
+
+def decided_elsewhere(election: Election, path: Path) -> int:
+    """Return how many open boxes of a scan's workbook were decided in rulings.toml, as the desk does it."""
+    if not (election.folder / FILE).exists():
+        return 0
     try:
         workbook = open_workbook(path, path.name)
         sheets = [workbook.table(name) for name in workbook.sheet_names if name == RULINGS]
     except Problems:
-        return []
-    left = open_lines(election, sheets, read_rulings(election).rulings)
-    return [election.folder / FILE] if left != open_lines(election, sheets, ()) else []
+        return 0
+    return len(open_lines(election, sheets, ())) - len(open_lines(election, sheets, read_rulings(election).rulings))
 
 
 def new_pages(pages: Sequence[PageAt], earlier: Sheets, *, again: bool) -> tuple[list[PageAt], list[Problem]]:
@@ -86,7 +107,7 @@ def new_pages(pages: Sequence[PageAt], earlier: Sheets, *, again: bool) -> tuple
     for page in pages:
         names = chain([page.shown], (f"{page.shown} ({at})" for at in count(2)))
         name = called.get(page.digest) or next(one for one in names if files.get(one, page.digest) == page.digest)
-        files[name] = page.digest
+        files[name], called[page.digest] = page.digest, name
         if (name, str(page.number)) in done:
             left.append(page.shown)
         else:
@@ -109,25 +130,25 @@ def traces_of(ballots: Iterable[PageRead]) -> dict[str, bytes]:
     }
 
 
-def traced(kept: Mapping[str, bytes]) -> Iterator[PageRead]:
-    """Yield the ballots of earlier scans, as far as `traces_of` kept them."""
+def traced(kept: Mapping[str, bytes], workbook: str = "") -> Iterator[PageRead]:
+    """Yield the ballots that `traces_of` kept, in the order of their pages; those of another `workbook` by its name."""
     import numpy as np
 
-    for name, content in kept.items():
-        if name.startswith(f"{_TRACES}/"):
-            _, contest, number, file = name.split("/", 3)
-            page, numbers = PageAt(Path(file), int(number), file), np.frombuffer(content, "<f2")
-            trace = numbers[1:].reshape(-1, TRACED, TRACED)
-            yield PageRead(page, PageKind.BALLOT, contest, trace=trace, wide=float(numbers[0]))
+    names = (name.split("/", 3) for name in kept if name.startswith(f"{_TRACES}/"))
+    for parts in sorted(names, key=lambda parts: (in_order(Path(parts[3])), int(parts[2]))):
+        _, contest, number, file = parts
+        page = PageAt(Path(file), int(number), of_workbook(workbook, file))
+        numbers = np.frombuffer(kept["/".join(parts)], "<f2")
+        trace = numbers[1:].reshape(-1, TRACED, TRACED)
+        yield PageRead(page, PageKind.BALLOT, contest, trace=trace, wide=float(numbers[0]))
 
 
 def _ballots(contest: Contest, lines: Lines) -> list[tuple[str, ...]]:
     if not lines:
         return []
     at = {heading.strip(): column for column, heading in enumerate(lines[0])}
-    number = at[NUMBER_HEADING]
-    held = [line for line in lines[1:] if len(line) > number and line[number].isdecimal()]
-    return [
+    rows = (
         tuple(line[at[heading]] if at.get(heading, len(line)) < len(line) else "" for heading in headings_of(contest))
-        for line in held
-    ]
+        for line in lines[1:]
+    )
+    return [row for row in rows if any(row) and not is_called_total(row[0])]  # also 补1, or one without a 票号

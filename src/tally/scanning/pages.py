@@ -10,10 +10,10 @@ import warnings
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from functools import lru_cache
-from hashlib import file_digest
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from tally.counting.twice.scanned_twice import digest_of
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, error
@@ -21,13 +21,15 @@ from tally.domain.problem import Problem, error
 if TYPE_CHECKING:
     from PIL.Image import Image
 
-PICTURES = frozenset({".jpg", ".jpeg", ".png", ".tif", ".tiff", ".bmp", ".webp", ".gif"})
+PICTURES = frozenset({".jpg", ".jpeg", ".jpe", ".jfif", ".png", ".tif", ".tiff", ".bmp", ".webp", ".gif"})
 OF_TELEPHONES = frozenset({".heic", ".heif"})
 KINDS = frozenset({".pdf", *PICTURES, *OF_TELEPHONES})
+_NOT_READ = frozenset({".ofd", ".xps", ".oxps", ".jp2", ".avif", ".djvu", ".rar", ".7z", ".crdownload", ".part"})
 MOST_PIXELS = 80_000_000  # A3 at 600 dpi
 _DRAWN = 200 / 72  # of a page that is not one picture
 _BLACK_AND_WHITE = 0.12  # a true scan has more pixels than this, of those that are not white, between black and white
 _END = 2048
+_AS_WHAT = say("扫描成 PDF、TIFF、JPEG 或 PNG，再写上文件或文件夹的名称")
 
 
 @frozen
@@ -70,8 +72,8 @@ def find_pages(paths: Iterable[str]) -> tuple[tuple[PageAt, ...], tuple[Problem,
     problems: list[Problem] = []
     for file, shown in _files(paths, problems):
         try:
-            with _suspicion(), file.open("rb") as content:
-                digest = f"#{file_digest(content, 'sha256').hexdigest()[:12]}"  # never a number to a spreadsheet
+            with _suspicion():
+                digest = digest_of(file)
                 pages += [PageAt(file, number, shown, digest) for number in range(1, _count(file, digest) + 1)]
         except UnreadableError as unreadable:
             problems.append(error(unreadable.code, shown, unreadable.found, unreadable.remedy))
@@ -82,18 +84,20 @@ def _files(paths: Iterable[str], problems: list[Problem]) -> Iterator[tuple[Path
     seen = set()
     for given in paths:
         path = Path(given)
-        inside = sorted(path.rglob("[!.]*"), key=_in_order) if path.is_dir() else [path]
+        inside = sorted(path.rglob("[!.]*"), key=in_order) if path.is_dir() else [path]
         found = [file for file in inside if file.is_file() and file.suffix.lower() in KINDS]
         if not found:
             what = say("这里没有扫描件") if path.exists() else say("没有这个文件或文件夹")
-            problems.append(error("T820", given, what, say("扫描成 PDF、TIFF、JPEG 或 PNG，再写上文件或文件夹的名称")))
+            problems.append(error("T820", given, what, _AS_WHAT))
+        unread = (file for file in inside if found and file.suffix.lower() in _NOT_READ)
+        problems += (error("T820", file.name, say("这种文件读不了"), _AS_WHAT) for file in unread)
         for file in found:
             if (key := file.resolve()) not in seen:
                 seen.add(key)
                 yield file, file.relative_to(path).as_posix() if path.is_dir() else file.name
 
 
-def _in_order(path: Path) -> list[tuple[int, str]]:
+def in_order(path: Path) -> list[tuple[int, str]]:
     """Return by what files stand in order: page 10 after page 9."""
     import re
 

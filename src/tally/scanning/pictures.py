@@ -11,7 +11,18 @@ from tally.ballots.ballot_file import SCANNED_PICTURES
 from tally.records.store import SCANS
 from tally.sheets.zip_entry import zip_entry
 
-FILE = SCANNED_PICTURES
+FILE, WORKBOOK = SCANNED_PICTURES, "ballots.xlsx"
+
+
+def pictures_beside(workbook: Path) -> Path:
+    """Return the file of a workbook's pictures. Several scans may share a folder, and each has a ballot 1."""
+    return workbook.with_name(FILE if workbook.name == WORKBOOK else f"{workbook.stem}.{FILE}")
+
+
+def other_scans(workbook: Path, folder: Path) -> list[Path]:
+    """Return the workbooks of the other scans that lie beside one, or in an election's own place for them."""
+    books = {book.resolve() for home in (workbook.parent, folder / SCANS) for book in home.glob("*.xlsx")}
+    return sorted(book for book in books - {workbook.resolve()} if pictures_beside(book).is_file())
 
 
 def box_name(contest: str, ballot: str, column: str) -> str:

@@ -15,7 +15,7 @@ from tally.scanning.form import SAME, BallotForm, FormCell
 from tally.scanning.marks import Mark
 from tally.scanning.pages import Page, PageAt, UnreadableError, load
 from tally.scanning.recognition import Recognised, recognise
-from tally.scanning.registration import Registration, apply
+from tally.scanning.registration import Registration
 from tally.scanning.sheet import AROUND, SCALE, FlatSheet, ink_of
 from tally.scanning.signs import read_signs
 from tally.scanning.strays import WHOLE, Stray, strays_on
@@ -68,6 +68,7 @@ class PageRead:
     names: tuple[float, ...] = ()
     strays: tuple[Stray, ...] = ()
     of_strays: dict[str, bytes] = field(default_factory=dict)
+    coded: bool = False  # whether its QR code was read, or its form has none
 
     def doubting(self, columns: Collection[str]) -> PageRead:
         """Return the ballot with the columns of some of its strays left to a person."""
@@ -113,7 +114,7 @@ def _ballot(at: PageAt, page: Page, ballot: Recognised, *, accept_bw: bool) -> P
     for column in [column for column in signs if column.endswith(SIGN) and signs[column]]:
         signs[column.removesuffix(SIGN)] = UNCLEAR  # a sign stands for somebody, even where no name is seen
     shown = {column: _cut(ballot.sheet, laid.form, column) for column, sign in signs.items() if sign == UNCLEAR}
-    wide = _millimetre(laid) / min(page.picture.size) if _of_a_scanner(page.picture) else 0.0
+    wide = laid.millimetre / min(page.picture.size) if _of_a_scanner(page.picture) else 0.0
     odds = {cell.box: named[id(mark)] for cell, mark in marks if id(mark) in named and not mark.doubt}
     strays = strays_on(page.picture, laid, ballot.sheet)
     of_strays = {
@@ -121,7 +122,7 @@ def _ballot(at: PageAt, page: Page, ballot: Recognised, *, accept_bw: bool) -> P
         for column in dict.fromkeys(stray.box for stray in strays)
     }
     return PageRead(at, PageKind.BALLOT, laid.form.contest, signs, shown, _trace(marks), wide, odds=odds,
-                    names=ballot.names.nearest, strays=strays, of_strays=of_strays)  # fmt: skip
+                    names=ballot.names.nearest, strays=strays, of_strays=of_strays, coded=ballot.coded)  # fmt: skip
 
 
 def _named(cell: FormCell) -> bool:
@@ -186,14 +187,6 @@ def _whole(picture: Image) -> bytes:
 def _of_a_scanner(picture: Image) -> bool:
     """Whether a picture has the shape of a whole sheet of A4: what a telephone takes has another."""
     return abs(max(picture.size) / min(picture.size) / 2**0.5 - 1) < 0.015
-
-
-def _millimetre(laid: Registration) -> float:
-    import numpy as np
-
-    right = max(one.right for one in laid.form.cells)
-    start, end = apply(laid.to_page, np.array([[0.0, 0.0], [right, 0.0]]))
-    return float(np.hypot(*(end - start))) / right
 
 
 def _trace(marks: Iterable[tuple[FormCell, Mark]]) -> Array:

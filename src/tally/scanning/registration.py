@@ -48,6 +48,15 @@ class Registration:
         """The share of the form's cells that were seen."""
         return float(self.found.mean())
 
+    @property
+    def millimetre(self) -> float:
+        """How many pixels of the page a millimetre of the form is."""
+        import numpy as np
+
+        right = max(one.right for one in self.form.cells)
+        start, end = apply(self.to_page, np.array([[0.0, 0.0], [right, 0.0]]))
+        return float(np.hypot(*(end - start))) / right
+
 
 def register(cells: Array, form: BallotForm) -> Registration | None:
     """Return how a form lies on a page whose cells were found, None where it does not."""

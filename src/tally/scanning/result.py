@@ -5,34 +5,32 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from hashlib import sha256
+from itertools import chain
 from pathlib import Path
-from statistics import median
 from typing import Any
 
+from tally.ballots.rulings.rulings_file import FILE as RULINGS
 from tally.counting.engine import chosen
-from tally.counting.twice.scanned_twice import ONE_OR_TWO
 from tally.domain.command_line import argument
 from tally.domain.election import Election
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, Translate, say
-from tally.domain.problem import Problem, Problems, error, errors_among, warning
+from tally.domain.problem import Problem, Problems, error, errors_among
 from tally.records.atomic import write_together
 from tally.records.opening import opening_record
 from tally.records.store import REPLACED, SCANS
 from tally.scanning.blank import blank_form
-from tally.scanning.earlier import decided_elsewhere, new_pages, read_earlier, traced, traces_of
+from tally.scanning.earlier import decided_elsewhere, new_pages, read_earlier, rulings_kept, traced, traces_of
 from tally.scanning.form import BallotForm
-from tally.scanning.name_prints import NOT_EVEN_SHIFTED
 from tally.scanning.pages import PageAt, find_pages
-from tally.scanning.pictures import FILE, packed, read_pictures
+from tally.scanning.pictures import WORKBOOK, other_scans, packed, pictures_beside, read_pictures
 from tally.scanning.printed import printed_forms
 from tally.scanning.reading import PageKind
 from tally.scanning.recognition import codes_on
+from tally.scanning.remarks import remarks_on
 from tally.scanning.stack import Stack, read_stack
 from tally.scanning.workbook import Sheets, pictures_of, scan_workbook, sheets_of
 
-WORKBOOK = "ballots.xlsx"
-_FEWEST = 3  # sheets that tell what is printed on all
 Watch = Callable[[int, int], None]
 
 
@@ -49,6 +47,7 @@ class ScanResult:
     problems: tuple[Problem, ...]
     workbook: Path
     replaced: Path | None = None
+    decided: int = 0  # of the boxes that are open in the workbook, in rulings.toml
 
     @property
     def readable(self) -> bool:
@@ -58,7 +57,7 @@ class ScanResult:
     @property
     def open_boxes(self) -> int:
         """How many boxes a person must still see, those of earlier scans too."""
-        return sum(not line[3].strip() for line in self.sheets.rulings)
+        return sum(not line[3].strip() for line in self.sheets.rulings) - self.decided
 
     @property
     def waiting(self) -> bool:
@@ -69,7 +68,7 @@ class ScanResult:
     @property
     def doubled(self) -> bool:
         """Whether some sheet may have been scanned twice."""
-        return any(ballot.same for ballots in self.stack.ballots.values() for ballot in ballots)
+        return any(problem.code == "T834" for problem in self.problems)
 
     @property
     def numbers_off(self) -> list[tuple[str, int, int]]:
@@ -92,17 +91,20 @@ class ScanResult:
             read = len(self.sheets.rows[contest.id]) - 1
             yield say("{office}：{ballots}张", office=contest.office, ballots=read)
         for office, read, collected in self.numbers_off:
-            yield say(
-                "{office}读出{read}张，收回{collected}张，相差{gap}张：补扫用 --add，搁置的照原票补录",
-                office=office, read=read, collected=collected, gap=abs(read - collected),
-            )  # fmt: skip
+            figures = {"office": office, "read": read, "collected": collected, "gap": abs(read - collected)}
+            if read < collected:
+                yield say(
+                    "{office}读出{read}张，收回{collected}张，相差{gap}张：补扫用 --add，搁置的照原票补录", **figures
+                )
+            else:
+                yield say("{office}读出{read}张，收回{collected}张，多{gap}张：找扫了两次的和没有投的票", **figures)
         if self.replaced:
             yield say("上次扫描的录入表和裁定留在 {path}", path=self.replaced)
         if self.open_boxes:
             yield say("有{count}处要人看图认定：“裁定”表，或 tally desk", count=self.open_boxes)
         elif self.doubled:
             yield say(
-                "先对照原票，看笔迹相同的几页是不是同一张；然后计票：tally count {path}", path=argument(self.workbook)
+                "先对照原票，看上面说的几张是不是同一张；然后计票：tally count {path}", path=argument(self.workbook)
             )
         else:
             yield say("没有要人认定的格子。计票：tally count {path}", path=argument(self.workbook))
@@ -141,41 +143,44 @@ def scan(
     earlier = _earlier(election, path, add=add, replace=replace)
     forms, of_blanks = _forms(election, blanks)
     pages, problems = find_pages(scans)
-    new, known = new_pages(pages, earlier, again=bool(blanks) or accept_bw)
-    if not new and not known:
-        raise Problems(problems)
-    numbered = {contest: _last(rows) for contest, rows in earlier.rows.items()}
-    kept = read_pictures(path.with_name(FILE)) if add and path.exists() else {}
+    new, known = new_pages(_cast(pages, scans, blanks), earlier, again=bool(blanks) or accept_bw)
+    if not new:
+        raise Problems([*problems, *known, *([] if errors_among(problems) else [_nothing_new()])])
+    kept = read_pictures(pictures_beside(path)) if add and path.exists() else {}
+    others = (traced(read_pictures(pictures_beside(book)), book.name) for book in other_scans(path, election.folder))
     stack = read_stack(
         new,
         forms,
         chosen(None),
         lambda done: watch(done, len(new)),
         accept_bw=accept_bw,
-        numbered=numbered,
-        before=tuple(traced(kept)),
+        numbered={contest.id: earlier.last_number(contest) for contest in election.contests},
+        before=(*traced(kept), *chain(*others)),
     )
     sheets = sheets_of(election, stack, earlier)
-    said = (
-        *of_blanks,
-        *problems,
-        *known,
-        *_aside(stack, translate),
-        *_twice(stack, translate),
-        *_other_names(election, stack),
-    )
     before = _kept_apart(election, path) if replace else {}
-    result = ScanResult(election, stack, sheets, said, path, next(iter(before), None))
-    if result.readable:
+    said = (*of_blanks, *problems, *known, *remarks_on(election, stack, earlier, translate))
+    said += (*rulings_kept(election),) if before and election.folder / RULINGS not in before else ()
+    if len(stack.of(PageKind.ASIDE)) < len(stack.pages):
         kept |= pictures_of(election, stack) | traces_of(stack.of(PageKind.BALLOT))
-        write_together({**before, path: scan_workbook(election, sheets, kept), path.with_name(FILE): packed(kept)})
-    return result
+        write_together({**before, path: scan_workbook(election, sheets, kept), pictures_beside(path): packed(kept)})
+    return ScanResult(election, stack, sheets, said, path, next(iter(before), None), decided_elsewhere(election, path))
+
+
+def _cast(pages: Sequence[PageAt], scans: Sequence[str], blanks: Sequence[str]) -> list[PageAt]:
+    """Return the pages but for an empty ballot that merely lies in a folder of scans: nobody has cast it."""
+    empty = {Path(given.rpartition("=")[2]).resolve() for given in blanks} - {Path(given).resolve() for given in scans}
+    return [page for page in pages if not empty or page.file.resolve() not in empty]
+
+
+def _nothing_new() -> Problem:
+    return error("T829", "SCANS", say("没有新的页，什么也没写"), say("给出还没有读过的扫描件"))
 
 
 def _kept_apart(election: Election, workbook: Path) -> dict[Path, bytes | None]:
     """Return what an earlier scan left, workbook first, and where it goes when it is replaced: nobody decides twice."""
-    files = [path for path in (workbook, workbook.with_name(FILE)) if path.is_file()]
-    files += decided_elsewhere(election, workbook)
+    files = [path for path in (workbook, pictures_beside(workbook)) if path.is_file()]
+    files += [election.folder / RULINGS] if decided_elsewhere(election, workbook) else []
     contents = [path.read_bytes() for path in files]
     apart = workbook.parent / REPLACED / sha256(b"".join(contents)).hexdigest()[:12]
     moved = {apart / path.name: content for path, content in zip(files, contents, strict=True)}
@@ -192,10 +197,6 @@ def _earlier(election: Election, path: Path, *, add: bool, replace: bool) -> She
         say("加到后面：--add；从头读起：--replace；另写一个文件：--out"),
     )
     raise Problems([error("T832", str(path), found, remedy)])
-
-
-def _last(rows: Sequence[Sequence[str]]) -> int:
-    return max((int(row[0]) for row in rows[1:]), default=0)
 
 
 def _forms(election: Election, blanks: Sequence[str]) -> tuple[tuple[BallotForm, ...], list[Problem]]:
@@ -232,31 +233,3 @@ def _forms(election: Election, blanks: Sequence[str]) -> tuple[tuple[BallotForm,
     legend = election.method.legend
     by_column = (legend.approve, legend.oppose, legend.abstain)
     return tuple(replace(form, by_column=by_column) for form in forms.values()), said
-
-
-def _aside(stack: Stack, translate: Translate) -> Iterator[Problem]:
-    for page in stack.of(PageKind.ASIDE):
-        if page.found is not None and page.remedy is not None:
-            yield warning(page.code, page.page.name.render(translate), page.found, page.remedy)
-
-
-def _other_names(election: Election, stack: Stack) -> Iterator[Problem]:
-    """Say where most sheets have another name than the list (T826): it was changed in Word, or in the list."""
-    for contest in election.contests:
-        seen = [ballot.read.names for ballot in stack.ballots.get(contest.id, ()) if ballot.read.names]
-        places = zip(contest.candidates, zip(*seen, strict=True), strict=False) if len(seen) >= _FEWEST else ()
-        if names := tuple(who.name for who, alike in places if median(alike) < NOT_EVEN_SHIFTED):
-            found = say("名单里是{names}的地方，多数选票上印的不像这个姓名", names=names)
-            yield warning("T826", contest.office, found, say("对照选票；印的是别人的，改正名单，用 --replace 再读"))
-
-
-def _twice(stack: Stack, translate: Translate) -> Iterator[Problem]:
-    """Say which pages may be one sheet scanned twice (T834): nobody can know, for ballots bear no number."""
-    named: set[PageAt] = set()
-    for ballots in stack.ballots.values():
-        for ballot in ballots:
-            if ballot.same and ballot.read.page not in named:
-                named.update(ballot.same)
-                others = tuple(page.name for page in ballot.same)
-                found = say("笔迹与{pages}几乎一样，可能是同一张票扫了两次", pages=others)
-                yield warning("T834", ballot.read.page.name.render(translate), found, ONE_OR_TWO)

@@ -5,10 +5,9 @@ Pages in = ballots + blank backs + pages set aside.
 
 from __future__ import annotations
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Callable, Sequence
 from statistics import median
-from typing import TYPE_CHECKING, Any
 
 from tally.counting.engine import Engine, Load, run
 from tally.domain.frozen import frozen
@@ -16,17 +15,12 @@ from tally.domain.message import say
 from tally.scanning.form import BallotForm
 from tally.scanning.pages import PageAt
 from tally.scanning.reading import PageKind, PageRead, put_aside, read_page
+from tally.scanning.recognition import another_print
+from tally.scanning.same_sheets import same_strokes
 from tally.scanning.strays import unusual
-
-if TYPE_CHECKING:
-    import numpy as np
-
-    Array = np.ndarray[Any, Any]
 
 _OTHER_SIZE = 0.04  # of the usual size: more than any printer or scanner stretches a sheet
 _FEWEST = 5  # sheets that tell what is usual
-_ALIKE = 0.9  # how much the strokes of two pages agree when they are one sheet; of two sheets, two thirds of it
-_FEWEST_STROKES = 3  # boxes that must be marked before two pages can be told to be one
 
 
 @frozen
@@ -71,7 +65,19 @@ def read_stack(
 
     with engine(Load(len(pages), len(pages) << 22)) as executor:
         read = run(executor, read_page, [(page, forms, accept_bw) for page in pages], one_more)
-    return _stacked(_with_strays(_of_one_size(read, before)), numbered or {}, before)
+    return _stacked(_with_strays(_of_one_size(_of_one_print(read), before)), numbered or {}, before)
+
+
+def _of_one_print(pages: Sequence[PageRead]) -> list[PageRead]:
+    """Set aside sheets whose code is illegible where the legible ones are mostly of another print (T826)."""
+    other = another_print()
+    foreign, own = sum(page.found == other.found for page in pages), Counter(one.contest for one in pages if one.coded)
+    return [
+        put_aside(page, other.code, other.found, other.remedy)
+        if page.kind is PageKind.BALLOT and not page.coded and foreign > own[page.contest]
+        else page
+        for page in pages
+    ]
 
 
 def _of_one_size(pages: Sequence[PageRead], before: Sequence[PageRead]) -> list[PageRead]:
@@ -106,43 +112,9 @@ def _stacked(pages: Sequence[PageRead], numbered: dict[str, int], before: Sequen
     ballots = {}
     for contest, read in by_contest.items():
         known = [*read, *(page for page in before if page.contest == contest)]
-        first, same = numbered.get(contest, 0) + 1, _same_strokes(known)
+        first, same = numbered.get(contest, 0) + 1, same_strokes([page.trace for page in known])
         ballots[contest] = tuple(
-            Ballot(number, page, tuple(known[at].page for at in same[number - first]))
+            Ballot(number, page, tuple(known[at].page for at in same.get(number - first, ())))
             for number, page in enumerate(read, start=first)
         )
     return Stack(tuple(pages), ballots)
-
-
-def _same_strokes(pages: Sequence[PageRead]) -> dict[int, list[int]]:
-    """Return for each page the others whose strokes agree beyond chance: the same sheet, scanned twice."""
-    import numpy as np
-
-    found: dict[int, list[int]] = defaultdict(list)
-    told = [
-        at
-        for at, page in enumerate(pages)
-        if page.trace is not None and page.trace.any(axis=(1, 2)).sum() >= _FEWEST_STROKES
-    ]
-    if len(told) < 2:
-        return found
-    soft = [_soft(pages[at].trace) for at in told]
-    shortest = min(map(len, soft))  # another empty ballot may have more places for names
-    traces = np.stack([trace[:shortest] for trace in soft])
-    traces /= np.maximum(np.linalg.norm(traces, axis=1, keepdims=True), 1e-9)
-    for start in range(0, len(told), 256):
-        alike = traces[start : start + 256] @ traces.T
-        for one, other in zip(*np.nonzero(alike > _ALIKE), strict=True):
-            if start + one != other:
-                found[told[start + int(one)]].append(told[int(other)])
-    return found
-
-
-def _soft(trace: Any) -> Array:
-    """Return a trace in which a stroke half a millimetre aside still agrees; bare boxes do not count."""
-    import numpy as np
-
-    strokes: Array = trace.astype(np.float32)
-    for axis in (1, 2):
-        strokes = (np.roll(strokes, 1, axis) + 2 * strokes + np.roll(strokes, -1, axis)) / 4
-    return strokes.ravel()

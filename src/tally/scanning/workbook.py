@@ -16,7 +16,7 @@ from tally.ballots.headings import SIGN, WRITE_IN
 from tally.ballots.remarks import BLANK_BALLOT
 from tally.ballots.rulings.rulings_file import PICTURE, UNSURE
 from tally.ballots.rulings.rulings_file import SHEET as RULINGS
-from tally.counting.twice.scanned_twice import FILE, OFFICE, PAGE, SAME_STROKES
+from tally.counting.twice.scanned_twice import DIGEST, FILE, OFFICE, PAGE, SAME_STROKES
 from tally.documents.entries.entry_workbook import open_entry
 from tally.documents.workbooks import fit, keep_text, workbook_bytes
 from tally.domain.election import Contest, Election
@@ -32,7 +32,7 @@ if TYPE_CHECKING:
 ILLEGIBLE = "无法辨认"
 RULED_BY = "监票人"
 WRITTEN_ON = "格子以外有笔迹，看图认定"
-PAGE_HEADINGS = (FILE, PAGE, OFFICE, NUMBER_HEADING, "情况", "怎么办", SAME_STROKES, "文件指纹", PICTURE)
+PAGE_HEADINGS = (FILE, PAGE, OFFICE, NUMBER_HEADING, "情况", "怎么办", SAME_STROKES, DIGEST, PICTURE)
 _BOX_HIGH, _PAGE_HIGH, _WIDE = 62, 150, 160  # points a picture is high in its row, and pixels wide at most
 _PICTURE_WIDTH = 24
 Lines = tuple[tuple[str, ...], ...]
@@ -45,6 +45,20 @@ class Sheets:
     rows: Mapping[str, Lines] = field(default_factory=dict)
     rulings: Lines = ()
     pages: Lines = ()
+
+    def ballots(self, contest: Contest) -> Lines:
+        """Return a contest's rows that have more than a 票号."""
+        return tuple(row for row in self.rows.get(contest.id, ())[1:] if any(row[1:]))
+
+    def numbers_read(self, contest: Contest) -> set[str]:
+        """Return the 票号 that pages of a contest were given, also where people have deleted the row since."""
+        return {number for _, _, office, number, *_ in self.pages if office == contest.office}
+
+    def last_number(self, contest: Contest) -> int:
+        """Return the greatest 票号 in use. None is given twice: rulings on a deleted row would hit another sheet."""
+        used = (row[0] for row in self.rows.get(contest.id, ()))
+        ruled = (line[1] for line in self.rulings if line[0] == contest.office)
+        return max(map(int, filter(str.isdecimal, (*used, *ruled, *self.numbers_read(contest)))), default=0)
 
 
 def headings_of(contest: Contest) -> tuple[str, ...]:

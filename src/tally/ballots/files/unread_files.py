@@ -86,7 +86,7 @@ def unread_ballots(election: Election, counted: Collection[str], sources: Collec
     for shown, path in _others(folder, {folder, *homes, *twins}, known):
         twin = path.suffix.lower() in SUFFIXES and (path.parent in twins or path.with_suffix("") in homes)
         packed = path.suffix.lower() in _PACKED and (path.parent != folder or bool(_OF_BALLOTS.search(path.stem)))
-        packed = packed and path.name not in _OUR_ARCHIVES
+        packed = packed and not path.name.endswith(_OUR_ARCHIVES)
         if path.suffix.lower() in _TEMPLATES and path.parent in {folder, *homes} and _is_filled(election, path):
             found = say("这个文件存成了模板，里面的选票没有读入")
             yield warning("T873", shown, found, say("要计的，另存为 .xlsx，再计票"))

@@ -47,6 +47,7 @@ _OF_THE_COVER = regex(
     r"|不?赞成|弃权|\W*(（空白）)?\W*"
 )
 _OF_VOTES = regex("(?!.*(提交|是否赞成)).*(得票|赞成)")
+_OUR_REMARK = regex(rf"(?i){BLANK_BALLOT}|({BLANK_BALLOT}；)?[^，；]+\.[a-z]{{3,4}}( \(\d+\))? 第\d+页")  # of a scan
 _A_LABEL = 4  # characters of a sheet's name, as 纪委委员
 _UNNAMED = regex(r"(?i)(sheet|工作表) ?\d+( \(\d+\))?|WpsReserved_\w+")
 _A_PICTURE = "[图片或图形]"
@@ -265,7 +266,9 @@ def _column(grid: Grid, place: str, heading: str, cells: Codes) -> Iterator[Unus
         codes = [at for at in codes if 4 * alike[forms[at]] < len(codes) and not forms[at][0]]
     endings = Counter(grid.texts[at][-1:] for at in codes)
     codes.sort(key=lambda at: endings[grid.texts[at][-1:]] > _FEW)  # 列席 is not to be lost among thirty villages
-    texts = [f"{quoted_line([grid.texts[at]])}×{times[at]}" for at in codes if grid.texts[at] != BLANK_BALLOT]
+    texts = [
+        f"{quoted_line([grid.texts[at]])}×{times[at]}" for at in codes if not _OUR_REMARK.fullmatch(grid.texts[at])
+    ]
     if texts or (personal and len(used)):
         yield Unused(place, tuple(texts[:KEPT]), len(texts), quoted(heading) or "—")
 

@@ -6,6 +6,8 @@ Who scans need not be who counts, and a page left out makes up the number. So th
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from hashlib import file_digest
+from pathlib import Path
 
 from tally.ballots.ballot_columns import NUMBER_HEADING
 from tally.ballots.ballot_file import SCANNED_PAGES
@@ -15,7 +17,9 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.sheets.table import Table
 
-FILE, PAGE, OFFICE, SAME_STROKES = "文件", "页", "选票类别", "笔迹相同的页"  # headings of the sheet 页
+# Headings of the sheet 页.
+FILE, PAGE, OFFICE, SAME_STROKES, DIGEST = "文件", "页", "选票类别", "笔迹相同的页", "文件指纹"
+_OF = " › "
 ONE_OR_TWO = say(
     "对照原票；确是扫了两次的，在录入表里删去一行，再找没有扫到的票；是两张的，清空“页”表里这两行的“笔迹相同的页”"
 )
@@ -26,25 +30,44 @@ def scanned_twice(
 ) -> Iterator[Problem]:
     """Warn of each page with the strokes of another, where both have their rows (T834)."""
     ids = {contest.office: contest.id for contest in election.contests}
-    for sheet in (sheet for sheet in sheets if sheet.sheet.strip() == SCANNED_PAGES and sheet.rows):
-        lines = [dict(zip(sheet.rows[0], row, strict=False)) for row in sheet.rows]
-        counted = {
-            str(say("{file} 第{number}页", file=line.get(FILE, ""), number=line.get(PAGE, ""))): (row, line)
-            for row, line in enumerate(lines)
-            if _is_counted(line.get(NUMBER_HEADING, ""), sheet, piles.get(ids.get(line.get(OFFICE, ""), ""), ()))
-        }
-        told = set[str]()
-        for page, (row, line) in counted.items():
-            others = [other for other in line.get(SAME_STROKES, "").split("、") if other in counted]
-            if others and page not in told:
-                told.update(others)
-                numbers = (line[NUMBER_HEADING], *(counted[other][1][NUMBER_HEADING] for other in others))
-                found = say(
-                    "{office}票号{numbers}的笔迹几乎一样，可能是同一张票扫了两次；都已计入",
-                    office=line[OFFICE],
-                    numbers=numbers,
-                )
-                yield warning("T834", sheet.place(row), found, ONE_OR_TWO)
+    counted = {
+        _page(sheet, str(say("{file} 第{number}页", file=line.get(FILE, ""), number=line.get(PAGE, "")))): (
+            sheet,
+            row,
+            line,
+        )
+        for sheet in sheets
+        if sheet.sheet.strip() == SCANNED_PAGES
+        for row, line in enumerate(dict(zip(sheet.rows[0], row, strict=False)) for row in sheet.rows)
+        if _is_counted(line.get(NUMBER_HEADING, ""), sheet, piles.get(ids.get(line.get(OFFICE, ""), ""), ()))
+    }
+    told = set[str]()
+    for page, (sheet, row, line) in counted.items():
+        named = (_page(sheet, other) for other in line.get(SAME_STROKES, "").split("、"))
+        if (others := [other for other in named if other in counted]) and page not in told:
+            told.update(others)
+            numbers = tuple(
+                of_workbook("" if theirs is sheet else theirs.file, cells[NUMBER_HEADING])
+                for theirs, _, cells in map(counted.__getitem__, (page, *others))
+            )
+            figures = {"office": line[OFFICE], "numbers": numbers}
+            found = say("{office}票号{numbers}的笔迹几乎一样，可能是同一张票扫了两次；都已计入", **figures)
+            yield warning("T834", sheet.place(row), found, ONE_OR_TWO)
+
+
+def digest_of(file: Path) -> str:
+    """Return how the sheet 页 tells a file by its content; never a number to a spreadsheet."""
+    with file.open("rb") as content:
+        return f"#{file_digest(content, 'sha256').hexdigest()[:12]}"
+
+
+def of_workbook(workbook: str, name: str) -> str:
+    """Return what a page or a ballot is called outside its own workbook."""
+    return f"{workbook}{_OF}{name}" if workbook else name
+
+
+def _page(sheet: Table, name: str) -> str:
+    return name if _OF in name else of_workbook(sheet.file.rpartition("/")[2], name)
 
 
 def _is_counted(number: str, sheet: Table, piles: Sequence[PileCount]) -> bool:

@@ -38,6 +38,7 @@ _FIGURES = regex(  # what a row of results is called where a 票号 would stand
     rf"|[减扣]除?:?(无效|废)票|[上前]一?页{_ADDED_UP}"
     "|(手工|人工|电脑|黑板|唱票|复核|复点)+(合计|统计|汇总|计票|得票|结果|票数?|数)?"
 )
+_OF_WHAT = regex(r"(?<=.)\(((不?赞成|不?同意|反对|弃权|得)票?数?|票数|(单位:)?[张票人个○×√])\)$")
 _SHORT_LABELS = frozenset({*"○×√空", "差额", "差数"})
 CHECK_OF_TOTALS = regex("(核对|校验)(结果|情况)?[:：]?")  # right below totals
 _SENTENCE = regex(r"(?=.*[，,。；;：:！!])(?=.*[\u4e00-\u9fff\d]{8})")  # no list of names: none is that long
@@ -211,10 +212,13 @@ def _is_no_number(text: str) -> bool:
 def is_called_total(text: str) -> bool:
     """Tell whether what stands where a 票号 would says that its row holds totals, if it holds figures.
 
-    >>> [is_called_total(text) for text in ("第1页小计：", "得票数", "赞成 票", "弃权", "A-1")]
+    >>> [is_called_total(text) for text in ("第1页小计：", "得票数（张）", "赞成 票", "合计（弃权）", "A-1")]
     [True, True, True, True, False]
     """
-    return is_total(text) or (len(text) < 20 and _FIGURES.fullmatch(fold(text).rstrip(":")) is not None)
+    if is_total(text) or len(text) >= 20:
+        return is_total(text)
+    label = _OF_WHAT.sub("", fold(text).rstrip(":"))
+    return is_total(label) or _FIGURES.fullmatch(label) is not None
 
 
 def above_strange_foot(grid: Grid, rows: Rows, number: int | None, marks: Sequence[int]) -> tuple[Rows, list[Problem]]:

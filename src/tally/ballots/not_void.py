@@ -1,4 +1,4 @@
-"""否 or an empty tick box under 整票无效: the heading read as a question, answered as an empty cell answers it.
+"""否, 无 or an empty tick box under 整票无效: the heading read as a question, answered as an empty cell answers it.
 
 Beside a few ballots alone it sets them apart, and may mean "not valid": there it stays, and is refused.
 """
@@ -15,14 +15,23 @@ from tally.domain.election import Method
 from tally.domain.legend import EMPTY_BOXES, read_mark
 from tally.sheets.grid import Grid
 
-_NO, _BOXES = "否", (*sorted(EMPTY_BOXES), "☐")
+_NO, _NONE, _BOXES = "否", "无", (*sorted(EMPTY_BOXES), "☐")
 _YES = ("是", "true", "True", "TRUE", "☑", "☒", "■")  # refused afterwards, for it gives no reason
 
 
 def without_noes(grid: Grid, method: Method) -> Grid:
     """Return the sheet with those cells emptied, so that a row with nothing else is still one that nobody typed."""
-    words = (*_BOXES, _NO) if read_mark(_NO, method.legend, method.foreign_marks) is None else _BOXES
-    noes = [grid.texts.index(word) for word in words if word in grid.texts]
+    for words in ((*_BOXES, _NO), (_NONE,)):  # one 无 among many 否 is an answer of its own
+        unread = (word for word in words if word in _BOXES or not _is_a_mark(word, method))
+        grid = _emptied(grid, [grid.texts.index(word) for word in unread if word in grid.texts])
+    return grid
+
+
+def _is_a_mark(word: str, method: Method) -> bool:
+    return read_mark(word, method.legend, method.foreign_marks) is not None
+
+
+def _emptied(grid: Grid, noes: list[int]) -> Grid:
     if not noes or not (heads := grid.told(lambda text: ballot_column(folded(text)) == "void")).any():
         return grid
     no, codes = grid.among(noes), grid.codes.copy()

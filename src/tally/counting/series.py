@@ -22,7 +22,7 @@ _SEVERAL = regex(  # 1-3组, 二、四组, 一二组
 )
 _ALPHABETS = ("甲乙丙丁戊己庚辛", "ABCDEFGH", "123456789", _DIGITS[1:])
 _LETTER = regex(rf"([甲乙丙丁戊己庚辛]|(?<![A-Za-z])[A-H])(?={_OF_TEAMS.pattern})|(?:^|(?<=[箱组点]))[甲乙丙丁A-H]$")
-_PREFIX = regex(r"([a-h](?=[-\d])|[1-9](?=-)|[一二三四五六七八九])组?-?\d+")
+_PREFIX = regex(rf"第?([a-h](?![a-z])|[1-9](?!\d)|[{_ALPHABETS[0]}{_DIGITS[1:]}])(?:{_OF_TEAMS.pattern})?[-_.]?\d+号?")
 _A_NAME = regex(r"[ ._、-]?(?![月日号张点时])[^\W\d]{2}")
 _ONE_OF = regex(r"(?i)(?<![0-9])([1-9])(?:[ _-]?of[ _-]?|[／∕]|[份个批摞组]?\W?共(?=.[份个批摞组]))([2-9])(?![0-9])")
 # 伍 and 陆 are surnames.

@@ -96,7 +96,8 @@ def read_sheet(rows: list[list[str]], contest: Part, method: Part, file: str) ->
     undrawn &= {*NO, "0", "未选"} if "" in method["legend"]["approve"] else undrawn  # 空白是赞成时，别的都是赞成
     for row in rows[top + 1 :]:
         cells = {heading: row[at].strip() if at < len(row) else "" for heading, at in columns.items()}
-        cells |= {at: "" for at in cells if plain(cells[at]) in (NO if at == "整票无效" else undrawn) and at in signs}
+        nothing = {at: (*NO, "无") if at == "整票无效" else undrawn for at in signs}
+        cells |= {at: "" for at in cells if plain(cells[at]) in nothing.get(at, ())}
         if not any(cells.get(at) for at in read) or plain(cells["票号"]) == "合计":
             continue  # 空行和合计行不是选票
         void, file = (VOID | {"": ""})[plain(cells.get("整票无效", ""))], cells.get("出处", file)

@@ -33,12 +33,21 @@ _OTHER_PAPERS = regex(
 _RULED_ANEW = regex(
     r"\d号选?票[^，。；]{0,8}有效|(撤销|撤回|收回)[^，。；]{0,8}裁定|裁定[^，。；]{0,4}(撤销|撤回|作废)"
 )
+_OF_A_COUNT = regex("[当落]选|票箱|[唱得选]票(?![人员])|复[核点]|问题|补[投计]")
+_AFTERWARDS = regex(r"\d号?(选?票)?(作废|无效|不[算计]|有记号)|[录填抄][反错串]|[漏少多][录计]")  # no method says so
 _EARLIER = regex("推荐|预选|测评|上[届次]")  # the same people had other votes there
 
 
 def is_a_usual_paper(path: Path) -> bool:
     """Whether a file is called one of the papers that every meeting has."""
     return _OTHER_PAPERS.search(path.stem) is not None and not bears_on_the_count(path.stem)
+
+
+def is_routine(path: Path) -> bool:
+    """Whether such a paper need not be named beside the result: neither its name nor its words take up a count."""
+    if not is_a_usual_paper(path) or _OF_A_COUNT.search(path.stem):
+        return False
+    return not _AFTERWARDS.search(text_of(path))
 
 
 def concerns_the_count(path: Path, election: Election) -> bool:

@@ -34,7 +34,9 @@ from tally.sheets.table import Flaw
 from tally.sheets.workbook import open_workbook
 
 _ROWS, _HEADINGS = 1000, 5
-_A_RULING = regex(r"\s*ballot\s*=")  # a line of rulings.toml that has kept its #
+_A_RULING = regex(  # a line of rulings.toml that has kept its #, or one in words
+    r"\s*(ballot\s*=|[A-Za-z甲乙丙丁]?-?\d+([、，,]\w?-?\d+)*号?\W?(作废|无效|不[算计]|有记号|撕))"
+)
 _A_ROSTER = regex(r"(roster|(?!.*候选).*名册).*\.xls.?")
 _NOT_TO_COUNT = regex(r"\d号.{0,20}(不算|不计|作废|无效|废票)")
 

@@ -10,18 +10,19 @@ from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from pathlib import Path
 
+from tally.ballots.ballot_file import SCANNED_PAGES, SCANNED_PICTURES
 from tally.ballots.notes.beside_lists import remarks_on_candidates
 from tally.ballots.notes.unused_text import Unused, quoted_line
 from tally.ballots.rulings.rulings_file import SHEETS
-from tally.ballots.weighty_words import UNDOES, bears_on_the_count, weight
+from tally.ballots.weighty_words import UNDOES, weight
 from tally.counting.canvass import Canvass
+from tally.counting.twice.scanned_twice import digest_of
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems
 from tally.domain.recorded import Record
 from tally.domain.regex import regex
-from tally.names.titles import is_likely_name
 from tally.records.beside.other_candidates import is_against, short_lines
-from tally.records.beside.workbooks import MOST_BYTES, left_with_the_congress
+from tally.records.beside.workbooks import MOST_BYTES, left_with_the_congress, workbooks_beside
 from tally.records.lying_about import TEXTS, misnamed_workbooks, put_by_people, rooms
 from tally.records.printed.paper_index import is_a_paper
 from tally.records.vote_chain import seen_from
@@ -32,7 +33,6 @@ _KINDS = TEXTS | {".pdf", ".ofd", ".jpg", ".jpeg", ".png", ".heic", ".bmp", ".rt
 _IN_PLACE_OF_A_SHEET = _KINDS - {".txt", ".md"} | {".lnk", ".url"}
 _NAMED = 5  # files
 _OF_BALLOTS = regex("[选张号废效疑]票|[党纪]委[票0-9]|[列行]录")
-_CHANGED_TO = regex("应?(改|[更改]正)[为成]")
 _SHORT = 400  # bytes; a longer text is a speech or a method
 _MOST, _BOOKS = 64, 16  # files; workbooks that are opened
 _SMALL, _A_PAGE, _FEW = 1 << 15, 1000, 48  # bytes, cells, filled ones
@@ -47,21 +47,34 @@ def not_made_use_of(canvass: Canvass, said: Sequence[Problem], record: Record) -
     known |= {pile.name for result in canvass.results for pile in result.piles}
     read = {folder / name.partition(" › ")[0] for name in known}
     homes = rooms(folder)
-    books = sorted(put_by_people(folder, [folder], {".xlsx"}) - read)[:_BOOKS] if election.title else ()
     files = [path for path in sorted(put_by_people(folder, homes, _KINDS)) if not is_a_paper(path.name)]
-    files += (*filter(_is_a_note, books), *left_with_the_congress(record, folder, _KINDS | SHEETS))
+    books = workbooks_beside(record, folder, known, outside=False) if election.title else ()
+    files += sorted({path for path in books if path.suffix.lower() in SHEETS} - read)
+    files += left_with_the_congress(record, folder, _KINDS | SHEETS)
     files += sorted(
         {*misnamed_workbooks(homes, read), *filter(_is_large, put_by_people(folder, homes, SHEETS))} - {*read, *files}
     )
-    if files := [path for path in files if seen_from(path, folder) not in known]:
-        from tally.records.loose_texts import is_a_usual_paper
+    if files := _not_scanned([path for path in files if seen_from(path, folder) not in known], record, folder):
+        from tally.records.loose_texts import is_a_usual_paper, is_routine
 
         alike = Counter((path.parent, path.suffix) for path in files)  # those of a series are scans: they come last
-        files.sort(key=lambda path: alike[path.parent, path.suffix])
-        if names := tuple(
-            _named(path, folder) for path in files[:_MOST] if "当选" in path.stem or not is_a_usual_paper(path)
-        ):
+        files.sort(key=lambda path: (is_a_usual_paper(path), alike[path.parent, path.suffix]))
+        told = (path for path in files[:_MOST] if path.suffix.lower() in SHEETS or not is_routine(path))
+        if names := tuple(_named(path, folder) for path in told):
             yield Unused("", names, len(names) + len(files[_MOST:]), files=True)
+
+
+def _not_scanned(files: list[Path], record: Record, folder: Path) -> list[Path]:
+    """Return the files but for those of which a scan made the ballots counted: so a forgotten one stands out."""
+    digests = set[str]()
+    for path in (folder / file["path"] for file in record["inputs"] if files and record["entry"] == "scanned"):
+        with suppress(Problems, OSError):
+            if path.suffix == ".xlsx" and SCANNED_PAGES in (book := open_workbook(path, path.name)).sheet_names:
+                digests.update(*book.table(SCANNED_PAGES).rows)
+    with suppress(OSError):
+        own = (path for path in files if not path.name.endswith(SCANNED_PICTURES))
+        return [path for path in own if digest_of(path) not in digests] if digests else files
+    return files
 
 
 def slips_beside(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Unused]:
@@ -110,23 +123,6 @@ def _short_texts(path: Path) -> list[str]:
         if isinstance(book, Spreadsheet) and not book.sheet_names[_BOOKS:] and 0 < book.reach() <= _A_PAGE:
             return [text for name in book.sheet_names for row in book.table(name).rows for text in row if text]
     return []
-
-
-def _is_a_note(path: Path) -> bool:
-    """Whether a workbook serves for a slip of paper: a few cells or words of weight, and no ballots or rulings."""
-    from tally.records.beside.no_entry import is_no_entry
-
-    if not (texts := _short_texts(path)):
-        return False
-    most = max(map(weight, texts))
-    if "票号" in texts:
-        listed = bears_on_the_count(path.stem) or 2 * sum(map(is_likely_name, texts)) + 2 >= len(texts)  # a name each
-        return (listed or (most == UNDOES and len(texts) <= _FEW)) and "认定为" not in texts
-    if bears_on_the_count(path.stem) or any(map(_CHANGED_TO.fullmatch, texts)):
-        return True
-    with suppress(Problems, OSError):
-        return most == UNDOES or ((most > 0 or len(texts) <= _FEW) and not is_no_entry(path, refused=True))
-    return False
 
 
 def _named(path: Path, folder: Path) -> str:

@@ -16,12 +16,15 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, Severity, place, warning
 from tally.domain.regex import regex
 from tally.folder.candidate_notes import puts_in_doubt
+from tally.folder.roster import ROSTER
+from tally.folder.team import TEAM_SHEET
 from tally.names.normalise import name_key
 from tally.sheets.table import Table
 from tally.sheets.workbook import open_workbook
 
 _SHEETS, _ROWS, _COLUMNS = 12, 300, 64  # looked at
 _SMALL = 1 << 18  # bytes of a workbook in which every sheet is read
+_A_PAGE = 2000  # characters of a row
 _FEW = 2  # people
 _NO = regex(r"(?i)[否无不×✕✗☐□x0n]?|[-—－/／]+|没有|不是|正常|no|false")
 _YES = regex(r"(?i)[是有已1y]|yes|true|\W\ufe0f?")
@@ -31,8 +34,14 @@ _LEAVES = regex(
     "不再?(参选|参加选举|予?提名|作为?候选|列[为入])|退出(?!现役)|[退弃]选|放弃|撤回|剔除|删除|取消.{0,6}资格|辞去候选"
 )
 _MAY_LEAVE = regex("淘汰|落选|被差|差额?[掉下]|调[离出]")  # or did so years ago
+_STANDS_NO_MORE = regex(
+    "不再?(参选|参加选举|予?提名|作为候选人)|退出(本次)?(候选|选举)|退选|撤回提名|取消(提名|候选人?资格)|另有任用"
+    r"|(?<=\|)([不未](同意|通过|批准)|不合格)(?=[|，,]|$)"
+)
+_OF_A_COMMITTEE = regex("[党纪]工?委委员|([党纪]委)?副?书记")  # lists for the day's other votes
 _OF_A_LIFE = regex("[上历往]一?届|曾|原单位|原岗")
 _OF_ORIGIN = regex(r"(所[在属])?(乡镇|街道|乡镇\W?街道\W?|党工?委)|届[次别]|版本|批次|班子|选举")  # headings
+_OF_THE_FIRST_VOTE = regex("预选(得票|赞成票?|票)数?")  # heading
 _OF_THOSE_WHO_STAND = regex(  # sheets
     r"(?i)书记|主席|[镇乡]长|领导|班子|简[历介]|新[进提]|[留现连]任|裁定|[监计]票|少数民族|女|委员$|^(sheet|工作表)"
 )
@@ -60,6 +69,45 @@ def set_apart(election: Election) -> Iterator[Apart]:
         whole = [people for people in lists if people and people <= cells.keys()]
         found = [one for people in whole for one in _in_columns(table, {key: cells[key] for key in sorted(people)})]
         yield from (one for one in (found if whole else _on_a_sheet(table, cells)) if not out.issuperset(one.names))
+    people = set().union(*lists) - out
+    for table in (*_further_sheets(election), *_tables(election, ROSTER, TEAM_SHEET)):
+        yield from _said_to_leave(table, people)
+
+
+def further_sheets(election: Election) -> dict[str, list[str]]:
+    """Return by workbook the sheets that hold something and are no contest's list, but for those of which a
+    warning speaks. What they say may be private."""
+    found: dict[str, list[str]] = {}
+    tables = _further_sheets(election)
+    told = [f"{one.place} › " for one in set_apart(election) if one.gone] if tables else []
+    for table in tables:
+        of_ballots = any("票号" in row for row in table.rows[:_ROWS])  # these have their own readers
+        if not of_ballots and not any(where.startswith(f"{place(table.file, table.sheet)} › ") for where in told):
+            found.setdefault(table.file, []).append(table.sheet)
+    return found
+
+
+def _further_sheets(election: Election) -> list[Table]:
+    tables = [table for table in _sheets(election) if any(map(any, table.rows))]
+    lists = []
+    for contest in election.contests:
+        people = {name_key(who.name) for who in contest.candidates}
+        whole = [table for table in tables if people == _names(table, people).keys()]
+        lists += sorted(whole, key=lambda table: table.sheet != contest.office)[:1]
+    alone = len({table.file for table in tables}) == len(tables)
+    return [table for table in tables if not (alone or table in lists or _OF_A_COMMITTEE.fullmatch(table.sheet))]
+
+
+def _said_to_leave(table: Table, people: set[str]) -> Iterator[Apart]:
+    """Yield the one or two candidates in whose row, or sentence, stand words for leaving; only these are repeated."""
+    found = []
+    for row, texts in enumerate(table.rows[:_ROWS]):
+        line = "|".join("".join(text.split()) for text in texts[:_COLUMNS])
+        for part in re.split("[。；;]", line) if len(line) <= _A_PAGE else ():
+            named, said = [name for name in sorted(people) if name in part], _STANDS_NO_MORE.search(part)
+            if said and len(named) == 1 and not _OF_A_LIFE.search(part):
+                found.append(Apart(table.place(row), said[0].strip("|"), (*named,), gone=True))
+    yield from found if len(found) <= _FEW else ()
 
 
 def gone_by_the_list(election: Election, said: Sequence[Problem] = ()) -> Iterator[Problem]:
@@ -67,7 +115,8 @@ def gone_by_the_list(election: Election, said: Sequence[Problem] = ()) -> Iterat
     told = " ".join(str(one.found) for one in (*election.remarks, *said) if _is_of_people(one))
     for one in set_apart(election):
         if one.gone and (names := tuple(name for name in one.names if name not in told)):
-            found = say("这里写着“{words}”，下面有{names}；名单上仍算候选人", words=one.words, names=names)
+            told += " ".join(names)
+            found = say("这里写着“{words}”，说的是{names}；名单上仍算候选人", words=one.words, names=names)
             yield warning("T885", one.place, found, say("退出的，写 withdrawn，再核对差额；没有退出的，不用改"))
 
 
@@ -77,14 +126,16 @@ def _is_of_people(problem: Problem) -> bool:
 
 def _sheets(election: Election) -> Iterator[Table]:
     """Yield the sheets that people see; of a large workbook those that are called after an office, or for leaving."""
-    offices = {contest.office for contest in election.contests}
     for name in dict.fromkeys(file.path for file in election.inputs if file.role == "candidates"):
-        with suppress(Problems, OSError):  # a list in a text
-            book, small = open_workbook(election.folder / name, name), (election.folder / name).stat().st_size <= _SMALL
-            sheets = (one for one in book.sheet_names[:_SHEETS] if small or one in offices or _leaving(one))
-            for sheet in sheets:
-                with suppress(Problems):  # one that is no list must not hide the next
-                    yield from [table] if (table := book.table(sheet)).visible else ()
+        yield from _tables(election, name, *(contest.office for contest in election.contests))
+
+
+def _tables(election: Election, name: str, *wanted: str) -> Iterator[Table]:
+    with suppress(Problems, OSError):  # a list in a text
+        small, book = (election.folder / name).stat().st_size <= _SMALL, open_workbook(election.folder / name, name)
+        for sheet in (one for one in book.sheet_names[:_SHEETS] if small or one in wanted or _leaving(one)):
+            with suppress(Problems):  # one that is no list must not hide the next
+                yield from [table] if (table := book.table(sheet)).visible else ()
 
 
 def _names(table: Table, people: set[str]) -> _Cells:
@@ -110,7 +161,7 @@ def _leaving(text: str) -> str:
 
 def _in_columns(table: Table, cells: _Cells) -> Iterator[Apart]:
     """Yield the few who have a tick where all others have a no or nothing, or the other way round; and those who are of
-    another town or term, as a row too many from the county's table is."""
+    another town or term, as a row too many from the county's table is, or had no majority in the preliminary vote."""
     top, few = min(row for row, _ in cells.values()), min(_FEW, len(cells) // 3)
     head = next((row for row in reversed(range(top)) if any(table.rows[row])), None)
     for column, heading in enumerate(table.rows[head][:_COLUMNS]) if head is not None else ():
@@ -126,6 +177,11 @@ def _in_columns(table: Table, cells: _Cells) -> Iterator[Apart]:
             others = {name: text for name, text in filled.items() if text != usual}
             words = f"{heading.strip()}：{'、'.join(dict.fromkeys(others.values()))}"
             yield from [Apart(where, words, (*others,), gone=False)] if 0 < len(others) <= few else ()
+        elif _OF_THE_FIRST_VOTE.fullmatch(heading.strip()) and all(map(str.isdecimal, texts.values())):
+            votes = {name: int(text[:9]) for name, text in texts.items()}
+            low = {name: texts[name] for name, got in votes.items() if 2 * got <= max(votes.values())}
+            words = f"{heading.strip()}：{'、'.join(low.values())}"
+            yield from [Apart(where, words, (*low,), gone=False)] if 0 < len(low) <= few else ()
         elif all(map(_YES.fullmatch, filled.values())) and 0 < len(odd := min((*filled,), without, key=len)) <= few:
             describes = _OF_A_LIFE.search(heading) or not puts_in_doubt(heading.strip())
             yield from () if describes else [Apart(where, heading.strip(), odd, gone=False)]

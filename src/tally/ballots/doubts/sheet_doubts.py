@@ -31,6 +31,7 @@ from tally.ballots.notes.in_names import in_brackets
 from tally.ballots.notes.other_occasion import of_guests
 from tally.ballots.notes.other_people import number_skipped, other_committee
 from tally.ballots.notes.own_words import called_opposed
+from tally.ballots.notes.painted_areas import painted_areas
 from tally.ballots.notes.requalified import requalified
 from tally.ballots.notes.said_mended import not_mended
 from tally.ballots.notes.spread_notes import spread_notes
@@ -128,6 +129,8 @@ def _left_unused(sheet: ReadSheet, piles: Sequence[Pile], reading: Reading, *, s
     elif not any(part.profile or part.contest.id in sheet.skip for part in sheet.parts):
         reading.unused += beside_ballots(sheet.whole, piles, sheet.tables(piles), names)
         reading.problems += ballots_left_over(sheet.whole, piles, layout, sheet.setting)
+    if not any(one.code == "T882" for one in reading.problems[sheet.first_problem :]):
+        reading.unused += painted_areas(sheet.whole)
     reading.unused += in_brackets(sheet.grid, sheet.file.stem)
     if summed and piles and layout == "long":  # its column of names would pass for the list that has the votes
         reading.figures.append(without_ballots(sheet.whole, piles))

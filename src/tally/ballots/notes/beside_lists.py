@@ -11,6 +11,7 @@ from itertools import chain
 import numpy as np
 
 from tally.ballots.ballot_columns import NUMBER_HEADING, REMARK_HEADING
+from tally.ballots.notes.other_occasion import of_another_congress
 from tally.ballots.notes.unused_text import KEPT, Unused, as_notes, both_ends, quoted_line, texts_of
 from tally.ballots.rulings.rulings_file import holds_rulings
 from tally.ballots.unfollowed.routine_words import own_names
@@ -18,7 +19,7 @@ from tally.ballots.weighty_words import UNDOES, weight
 from tally.domain.election import Election
 from tally.domain.problem import Problem, Problems
 from tally.domain.regex import regex
-from tally.folder.set_apart import set_apart
+from tally.folder.set_apart import further_sheets, set_apart
 from tally.names.brackets import describes
 from tally.names.normalise import name_key
 from tally.names.titles import is_likely_name
@@ -32,6 +33,7 @@ _OF_REMARKS = regex("|其[他它]|附?注|提示|备注.{1,2}|(调整|变[动更
 _A_TITLE = regex(
     "(?s)(?!.*(初步|考察|草案|讨论稿|推荐|[候替递]补|备选|[镇乡]长|主席)).*名单"
 )  # of the list itself, and not of one that came before it
+_A_YEAR = regex(r"(20\d\d)年")
 _STANDS = regex(
     "(拟任)?(副?书记|纪委书记|委员|(正式|新?提名|推荐|(候选人)?预备)?(候选人|人选))|.*([差等]额|[留连]任|新进)"
 )
@@ -48,7 +50,9 @@ def beside_lists(election: Election, sheets: Container[str]) -> Iterator[Unused]
     yield from remarks_on_candidates(election, election.remarks)
     yield from headings_of_few(election)
     for one in beside_candidates(election):
-        if one.place in sheets and (texts := tuple(text for text in one.texts if not _is_on_every_list(text))):
+        if one.tabs:
+            yield one
+        elif one.place in sheets and (texts := tuple(text for text in one.texts if not _is_on_every_list(text))):
             yield replace(one, texts=texts, count=len(texts))
 
 
@@ -64,13 +68,17 @@ def beside_candidates(election: Election) -> Iterator[Unused]:
     told = " ".join(str(one.found.values.get("remark")) for one in election.remarks if one.code == "T279")
     listed = {"姓名", "name", *map(name_key, own)}
     yield from headings_of_few(election)
+    for file, sheets in further_sheets(election).items():
+        yield Unused(file, tuple(quoted_line([sheet]) for sheet in sheets), len(sheets), tabs=True)
     for name in dict.fromkeys(file.path for file in election.inputs if file.role == "candidates"):
         with suppress(Problems):  # a list in a text
             book = open_workbook(election.folder / name, name)
             for grid in map(book.grid, book.sheet_names[:_SHEETS]):
                 rows = [texts_of(grid, grid.codes[:, row]) for row in both_ends(np.arange(grid.rows))]
-                apart = [texts for texts in rows if listed.isdisjoint(map(name_key, texts))]
-                notes = (texts for texts in apart if 0 < len(texts) <= 2 and not _A_TITLE.fullmatch(texts[-1]))
+                apart = [
+                    texts for texts in rows if listed.isdisjoint(map(name_key, texts)) or _is_of_seats(texts, election)
+                ]
+                notes = (texts for texts in apart if 0 < len(texts) <= 2 and not _is_its_title(texts[-1], election))
                 lines = (quoted_line(texts) for texts in notes if not is_likely_name(texts[-1]))  # of another vote
                 undoing = (line for line in _undoing(texts for texts in apart if texts[2:]) if "票" in line)
                 boxes = () if len(apart) < len(rows) else _undoing([[*grid.shapes.values()]])  # on the list: T808
@@ -83,6 +91,19 @@ def beside_candidates(election: Election) -> Iterator[Unused]:
                 elif rows[1:] and not holds_rulings(grid.sheet) and not any(map("".join(chain(*rows)).count, people)):
                     heads = next((texts for texts in rows if NUMBER_HEADING in texts), [NUMBER_HEADING])
                     yield from as_notes(grid, (quoted_line(heads), *_undoing(rows)), own)  # the rest may be of people
+
+
+def _is_its_title(text: str, election: Election) -> bool:
+    old = any(int(year) < election.date.year - 1 for year in _A_YEAR.findall(text))
+    return bool(_A_TITLE.fullmatch(text)) and not old and not of_another_congress(text, election)
+
+
+def _is_of_seats(texts: Sequence[str], election: Election) -> bool:
+    """Whether a row gives an office another number than its seats and its candidates: 党委委员 6."""
+    return any(
+        texts[0] == one.office and texts[1] not in (str(one.seats), str(len(one.candidates)))
+        for one in (election.contests if len(texts) == 2 and texts[1].isdecimal() else ())
+    )
 
 
 def headings_of_few(election: Election) -> Iterator[Unused]:

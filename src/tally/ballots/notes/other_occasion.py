@@ -37,7 +37,7 @@ _LATER_VOTE = regex(
     r"第[二三四234](轮(?!的?[录核复校])|次投票)|(?<![的，,则应行])(另行选举|再次投票|重新[投选][票举])(的?[选计]?票|录入|统计|[)）]|$)"
 )
 _NO_TEAM = regex(r"^(模板|填[写表]说明)$|重[投选]票?[)）]?$")
-_NOT_THE_FORM = regex("(测试|试[投填]|旧|作废|勿用)[版用]?")  # in brackets behind a question
+_NOT_THE_FORM = regex("(^|[，,、 ])(测试|试[投填]|旧|已?作废|勿用)[版用]?($|[，,、 ])")  # in brackets behind a question
 _GUESTS = regex(r"\s*(列席|特邀|旁听|嘉宾|预备党员)(人员|代表团?|组|团)?的?(选?票)?\s*")
 _OF_DELEGATES = regex("^(?!.*委员).*(出席.{1,20}会议?的?代表|[县区市旗级](党|人大|党代会)代表(?!大会|团))")
 _DAY = regex(r"(?:(20\d\d)年)?(\d\d?)月(\d\d?)[日号]")
@@ -62,7 +62,7 @@ def not_for_counting(grid: Grid, file: str, election: Election) -> list[Problem]
     words += (text for text in heads if _is_no_election(text, election) or _of_another_vote(text, election))
     words += (text for batches in _batches(grid) for text in batches if _not_of_this_vote(text, election))
     questions = (text for text in grid.words_within(1) if "委员" in text)
-    words += (text for text in questions if any(map(_NOT_THE_FORM.fullmatch, NOTE.findall(text))))
+    words += (text for text in questions if any(map(_NOT_THE_FORM.search, NOTE.findall(text))))
     for title in _titles(grid):
         marked = any(map(_NOT_MEANT.search, re.findall("[(（【]([^()（）【】]*)", title)))
         words += [title] if marked or _of_an_earlier_day(title, election) else []

@@ -31,6 +31,10 @@ def account(unused: Iterable[Unused], *, whole: bool = False, heading: Message =
         more = (say("……共{count}处", count=one.count),) if one.texts[_SHOWN:] else ()
         if one.struck:
             yield say("{place} 里划掉了 {texts}，计票没有照它", place=one.place, texts=(*one.texts[:_SHOWN], *more))
+        elif one.painted:
+            yield say("{place} 里 {texts} 涂着颜色，计票没有照它", place=one.place, texts=(*one.texts[:_SHOWN], *more))
+        elif one.tabs:
+            yield say("{place} 里另有工作表 {texts}，没有照它们", place=one.place, texts=(*one.texts[:_SHOWN], *more))
         elif one.files:
             yield say(
                 "{place}选举目录里还有这些文件，计票没有照它们：{texts}",

@@ -48,6 +48,9 @@ _OF_THE_COVER = regex(
 )
 _OF_VOTES = regex("(?!.*(提交|是否赞成)).*(得票|赞成)")
 _OUR_REMARK = regex(rf"(?i){BLANK_BALLOT}|({BLANK_BALLOT}；)?[^，；]+\.[a-z]{{3,4}}( \(\d+\))? 第\d+页")  # of a scan
+_TERMS = regex(
+    "(?=.{10})(?=.*委员)(?!.*(整票|部分|多选)无效).*(无效|作废|截止|测试|演练|摸底|推荐|预选)"
+)  # in a question
 _A_LABEL = 4  # characters of a sheet's name, as 纪委委员
 _UNNAMED = regex(r"(?i)(sheet|工作表) ?\d+( \(\d+\))?|WpsReserved_\w+")
 _A_PICTURE = "[图片或图形]"
@@ -65,6 +68,8 @@ class Unused:
     heading: str | None = None
     struck: bool = False  # whether a line runs through them
     files: bool = False  # whether they are names of files in the folder `place`
+    painted: bool = False  # whether they are ranges that have a colour
+    tabs: bool = False  # whether they are names of further sheets in the workbook `place`
     sheet: bool = False  # whether they are the rows of a whole sheet that is not called a list of people
     notes: int = 0  # how many of the first stand out from the rows of its tables
 
@@ -194,6 +199,7 @@ def _round_the_tables(grid: Grid, piles: Sequence[Pile], own: Sequence[str]) -> 
         if heads and taken[row : row + _HEADINGS + 1].any():
             apart = texts_of(grid, around[~read, at]) if taken[row + 1] else texts
             notes += (quoted_line([text]) for text in apart if not _are_headings([text], names))
+            notes += (quoted_line([text]) for text in texts if _TERMS.search(text))
         elif not _is_a_sum(texts):
             notes.append(quoted_line(texts))
     yield from as_notes(grid, notes, own)

@@ -53,6 +53,20 @@ def test_an_answer_is_lost(page: Any, start: Start, congress: Path) -> None:
     assert [*map(against, stands(congress))] == ["89"]
 
 
+def test_a_ballot_typed_again_in_a_new_page_is_not_added_by_the_old(page: Any, start: Start, congress: Path) -> None:
+    address, new = start(congress).entry("committee"), page.context.new_page()
+    page.goto(address)
+    page.route("**/ballots", lambda route: route.abort(), times=1)
+    keys(page, "89E")
+    page.get_by_text("没有存好").wait_for()
+    new.goto(address)
+    type_ballot(new, 1, ["8", "9", "Enter"])
+    keys(page, "E")
+    page.get_by_text("在另一页录过了，这一次没有存").wait_for()
+    type_ballot(page, 2, ["7", "9", "Enter"])
+    assert [*map(against, stands(congress))] == ["89", "79"]
+
+
 @pytest.mark.parametrize("more", [["Escape"], ["Delete"], ["Control+z"], ["*", "+"], ["+", "钱夏至×", "Enter"]])
 def test_what_cannot_be_followed_is_not_saved(more: list[str], page: Any, start: Start, congress: Path) -> None:
     page.goto(start(congress).entry("committee"))

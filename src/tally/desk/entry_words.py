@@ -50,6 +50,7 @@ WORDS: Mapping[str, Message] = {
     "was_saved": say("第 {number} 张断开以前已经存好，不用再录"),
     "was_lost": say("第 {number} 张断开时没有存，再录一次"),
     "was_not_changed": say("第 {number} 张的改动断开时没有存：按 G 找到它，再改一次"),
+    "typed_since": say("第 {number} 张在另一页录过了，这一次没有存。从第 {next} 张接着录；不是同一张票的，再录一次"),
     "unheard": say("没有存好的时候按的键，都没有录进去：从第 {number} 张接着录"),
     "shifted": say("前面的票号改过：刚才那张存为第 {number} 张"),
     "moved": say("另一页也在录入：刚才那张存为第 {number} 张。录的是同一摞票的，停下：第二个人要用另一名录入员的页面"),

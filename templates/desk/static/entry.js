@@ -120,8 +120,9 @@ async function afterFailure(pressed) {
   if (!["Enter", "Backspace"].includes(pressed)) return void (passed = true);
   failed = "";
   if (pressed === "Backspace") return take(pressed);
-  await save();
-  if (passed) note = said("unheard", { number });
+  const count = typed;
+  await save(true);
+  if (passed && (typed !== count || !note)) note = said("unheard", { number });
 }
 
 // What the third entry has as neither typist has it is looked at twice.
@@ -197,13 +198,14 @@ function before() {
   return sent ? said(sent.slip === form.last ? "was_saved" : sent.replace ? "was_not_changed" : "was_lost", sent) : form.told ?? "";
 }
 
-async function save() {
+async function save(again = false) {
   const sent = { ...ballot.asJson(), number, slip, replace, seen, candidates: form.candidates, signs: form.signs };
   for (;;) {
     at("saved").textContent = "";
     localStorage.setItem(sentKey, JSON.stringify({ number, slip, replace }));
     const answer = await post(form.ballots, { ...sent, number, renumbered: form.renumbered });
     if (answer.taken && (replace || form.pair)) return overtaken(answer);
+    if (answer.taken && again && answer.renumbered === form.renumbered) return typedSince(answer);
     if (answer.taken) sent.shared = answer.renumbered === form.renumbered;
     if (answer.taken) [number, form.renumbered] = [answer.next, answer.renumbered]; // another page is typing too: this paper is the next one
     else if (answer.saved) {
@@ -214,6 +216,14 @@ async function save() {
       return;
     }
   }
+}
+
+// Whoever is told that a ballot was not saved types it again, in a new page. This one's Enter must not add it once more.
+function typedSince(answer) {
+  localStorage.removeItem(sentKey);
+  note = said("typed_since", { number, next: answer.next });
+  [number, slip, last, waiting.length] = [answer.next, newSlip(), 0, 0];
+  ballot.clear();
 }
 
 // This very paper was saved by another page meanwhile. It is no other paper for that, and people say which is right.

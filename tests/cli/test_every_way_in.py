@@ -16,7 +16,7 @@ from building import a_folder, a_whole_folder, a_workbook, ballot_rows, edit_set
 from cli.test_lists_as_people_make_them import listed
 from cli.test_round_the_totals import BALLOTS, HEAD, PEOPLE, counted, totals, with_totals
 from running import Run, tally
-from tally.ballots.notes.unused_text import whole_sheet
+from tally.ballots.notes.unused_sheets import whole_sheet
 from tally.counting.slips.long_runs import longest_equal
 from tally.domain.legend import Mark
 from tally.sheets.grid import grid_of_rows

@@ -12,8 +12,8 @@ from building import NAMES, TEN, a_whole_folder, a_workbook, ballot_rows
 from running import tally
 from tally.ballots.ballot_file import read_ballot_file
 from tally.ballots.notes.beside_lists import beside_candidates
+from tally.ballots.notes.unused import Unused
 from tally.ballots.notes.unused_account import account
-from tally.ballots.notes.unused_text import Unused
 from tally.folder.election import read_election
 from tally.sheets.paths import SheetPath
 

@@ -21,7 +21,9 @@ from tally.ballots.layouts.layout import Part, is_of
 from tally.ballots.layouts.tallies.tally_blocks import MOST_PILES, is_sum, sums_up, too_many_piles
 from tally.ballots.layouts.tallies.tally_sheet import without_sums
 from tally.ballots.notes.in_names import note_in_name
-from tally.ballots.notes.unused_text import Unused, beside_rulings, whole_sheet
+from tally.ballots.notes.unused import Unused
+from tally.ballots.notes.unused_sheets import whole_sheet
+from tally.ballots.notes.unused_text import beside_rulings
 from tally.ballots.other_sheets import (
     is_a_table,
     like_ballots,

@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass, field, replace
 
 from tally.ballots.answers.senders import Senders
-from tally.ballots.notes.unused_text import Unused
+from tally.ballots.notes.unused import Unused
 from tally.domain.count import AnyPile
 from tally.domain.election import Contest
 from tally.domain.problem import Problem, Severity

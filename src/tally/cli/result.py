@@ -13,7 +13,7 @@ from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Severity
 
 if TYPE_CHECKING:
-    from tally.ballots.notes.unused_text import Unused
+    from tally.ballots.notes.unused import Unused
     from tally.counting.canvass import Canvass
     from tally.domain.election import Election
 

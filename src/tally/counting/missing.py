@@ -15,7 +15,7 @@ from pathlib import PurePosixPath
 
 from tally.ballots.files.paths import ballot_files_beside
 from tally.ballots.files.versions import called
-from tally.ballots.notes.unused_text import Unused
+from tally.ballots.notes.unused import Unused
 from tally.ballots.suspicion import LISTED_AT_MOST
 from tally.counting.entered import SHOWN_AT_MOST, Entered, first_few, numbers_lacking, without_a_number
 from tally.counting.series import (

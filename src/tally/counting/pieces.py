@@ -20,7 +20,7 @@ from tally.ballots.by_hand.cover_figures import OnCover
 from tally.ballots.by_hand.figures import Noted
 from tally.ballots.columnar.column_file import read_block, read_head
 from tally.ballots.diagnosis.other_paper import traced_to_the_name
-from tally.ballots.notes.unused_text import Unused
+from tally.ballots.notes.unused import Unused
 from tally.ballots.rulings.rulings_file import rulings_beside
 from tally.ballots.team_column import by_team, stretches_of
 from tally.ballots.text_blocks import BLOCK_SIZE, is_long, read_text_blocks

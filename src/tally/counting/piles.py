@@ -20,7 +20,7 @@ from tally.ballots.ballot_numbers import row_number
 from tally.ballots.by_hand.answered import unanswered
 from tally.ballots.by_hand.figures import Noted
 from tally.ballots.files.paths import find_ballot_files
-from tally.ballots.notes.unused_text import Unused
+from tally.ballots.notes.unused import Unused
 from tally.ballots.rulings.rulings_file import Rulings, left_in_folder, read_rulings
 from tally.counting.canvass import Pile
 from tally.counting.cutting import Piece, cut

@@ -12,7 +12,7 @@ import numpy as np
 
 from tally.ballots.ballot_columns import NUMBER_HEADING, REMARK_HEADING
 from tally.ballots.notes.other_occasion import of_another_congress
-from tally.ballots.notes.unused_text import KEPT, Unused, as_notes, both_ends, quoted_line, texts_of
+from tally.ballots.notes.unused import KEPT, Unused, as_notes, both_ends, quoted_line, texts_of
 from tally.ballots.rulings.rulings_file import holds_rulings
 from tally.ballots.unfollowed.routine_words import own_names
 from tally.ballots.weighty_words import UNDOES, weight

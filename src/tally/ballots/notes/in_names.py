@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 
 import numpy as np
 
-from tally.ballots.notes.unused_text import Unused, quoted_line
+from tally.ballots.notes.unused import Unused, quoted_line
 from tally.ballots.remarks import says_faulty
 from tally.ballots.unfollowed.unread_words import of_votes
 from tally.domain.election import Contest

@@ -9,7 +9,7 @@ from collections import defaultdict
 from collections.abc import Iterator
 from itertools import groupby
 
-from tally.ballots.notes.unused_text import Unused
+from tally.ballots.notes.unused import Unused
 from tally.sheets.grid import Grid
 from tally.sheets.looks.colours import Dress, is_put_out, unstressed
 

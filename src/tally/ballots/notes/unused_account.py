@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 
 from tally.ballots.ballot_columns import REMARK_HEADING
-from tally.ballots.notes.unused_text import Unused
+from tally.ballots.notes.unused import Unused
 from tally.ballots.unfollowed.harmless import is_commonplace
 from tally.ballots.weighty_words import UNDOES, weight
 from tally.domain.message import Message, say

@@ -10,7 +10,7 @@ import numpy as np
 from tally.ballots.about_candidates import PERSONAL
 from tally.ballots.headings import folded
 from tally.ballots.layouts.tallies.tally_blocks import blocks_of
-from tally.ballots.notes.unused_text import Unused, quoted_line
+from tally.ballots.notes.unused import Unused, quoted_line
 from tally.domain.count import Tallied
 from tally.domain.regex import regex
 from tally.domain.text_width import quoted

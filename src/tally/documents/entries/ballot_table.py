@@ -24,7 +24,7 @@ from tally.ballots.files.paths import still_open
 from tally.ballots.files.versions import other_versions
 from tally.ballots.headings import read_headings
 from tally.ballots.notes.other_occasion import in_other_folders
-from tally.ballots.notes.unused_text import Unused
+from tally.ballots.notes.unused import Unused
 from tally.ballots.rulings.rulings_file import left_behind
 from tally.documents.entries.ballot_workbook import refuse_unfit, write_workbook
 from tally.domain.ballot import Batch

@@ -12,7 +12,7 @@ from pathlib import Path
 
 from tally.ballots.ballot_file import SCANNED_PAGES, SCANNED_PICTURES
 from tally.ballots.notes.beside_lists import remarks_on_candidates
-from tally.ballots.notes.unused_text import Unused, quoted_line
+from tally.ballots.notes.unused import Unused, quoted_line
 from tally.ballots.rulings.rulings_file import SHEETS
 from tally.ballots.weighty_words import UNDOES, weight
 from tally.counting.canvass import Canvass

@@ -18,7 +18,7 @@ from typing import Any
 
 from tally.ballots.files.paths import SUFFIXES, open_elsewhere
 from tally.ballots.notes.beside_lists import beside_candidates
-from tally.ballots.notes.unused_text import Unused
+from tally.ballots.notes.unused import Unused
 from tally.ballots.rulings.rulings_file import left_in_folder, read_rulings
 from tally.counting.canvass import FOR_PEOPLE
 from tally.counting.engine import Engine, Load, here, run

@@ -11,6 +11,7 @@ from zipfile import ZipFile
 import numpy as np
 import openpyxl
 import pytest
+import zxingcpp
 from PIL import Image, ImageDraw
 
 from building import a_folder, edit_settings
@@ -44,6 +45,13 @@ def sheets(town: Path, seeds: Sequence[int], boxes: str = "123") -> list[Image.I
             x, y = (box.left + random.uniform(5, 12)) * MM, (box.top + random.uniform(5, 7)) * MM
             ImageDraw.Draw(pages[-1]).circle((blank.origin[0] + x, blank.origin[1] + y), 3 * MM, outline=40, width=4)
     return pages
+
+
+def blotted(page: Image.Image) -> Image.Image:
+    (code,) = zxingcpp.read_barcodes(page)
+    corners = (code.position.top_left, code.position.bottom_right)
+    ImageDraw.Draw(page).rectangle([(corner.x, corner.y) for corner in corners], fill=255)
+    return page
 
 
 def scan(town: Path, name: str, pages: Sequence[Image.Image], *options: str) -> Run:
@@ -90,14 +98,9 @@ def test_real_ballots_may_be_used_for_a_rehearsal(town: Path) -> None:
 
 @pytest.mark.parametrize(("foreign", "read"), [(0, 1), (1, 0)])
 def test_a_sheet_without_a_legible_code_goes_with_the_others(town: Path, foreign: int, read: int) -> None:
-    import zxingcpp
-
     other = a_folder(town.with_name("别处"), names=FOUR, seats=2)
-    blotted, *pages = sheets(other, range(foreign + 1))
-    (code,) = zxingcpp.read_barcodes(blotted)
-    corners = (code.position.top_left, code.position.bottom_right)
-    ImageDraw.Draw(blotted).rectangle([(corner.x, corner.y) for corner in corners], fill=255)
-    run = scan(town, "a.pdf", [blotted, *pages, Image.new("L", blotted.size, 250)])
+    first, *pages = sheets(other, range(foreign + 1))
+    run = scan(town, "a.pdf", [blotted(first), *pages, Image.new("L", first.size, 250)])
     assert (run.json["ballots"]["committee"], run.json["aside"]) == (read, 2 * foreign)
 
 
@@ -182,3 +185,24 @@ def test_the_count_names_the_scan_that_was_never_read(town: Path) -> None:
     assert tally("count", WORKBOOK, cwd=town).account == "选举目录里还有这些文件，计票没有照它们：b.pdf\n"
     assert "没有新的页" in tally("scan", "a.pdf", "--add", cwd=town).err
     assert "多1张" in tally("scan", "b.pdf", "--add", "--collected", 4, cwd=town).out
+
+
+def test_one_stray_sheet_does_not_take_along_those_without_a_code(town: Path) -> None:
+    other = a_folder(town.with_name("别处"), names=FOUR, seats=2)
+    run = scan(town, "a.pdf", [*map(blotted, sheets(town, [1, 2])), *sheets(other, [3])])
+    assert (run.json["ballots"]["committee"], run.json["aside"]) == (2, 1)
+
+
+def test_workbooks_of_one_name_in_two_folders(town: Path) -> None:
+    edit_settings(town, ("[[contest]]", '[input]\nnumbering = "per-file"\n[[contest]]'))
+    for box, seeds in (("一箱", [1, 1]), ("二箱", [2, 3])):
+        scan(town, f"{box}/scan.pdf", sheets(town, seeds), "--out", f"{box}/ballots.xlsx")
+    assert "票号1、2的笔迹" in tally("count", "一箱/ballots.xlsx", "二箱/ballots.xlsx", cwd=town).err
+
+
+def test_one_file_read_into_two_workbooks(town: Path) -> None:
+    scan(town, "a.pdf", sheets(town, [1]))
+    as_pdf(sheets(town, [2, 3]), town / "b.pdf")
+    assert codes(tally("scan", "a.pdf", "b.pdf", "--out", "复扫.xlsx", "--json", cwd=town)) == ["T833"]
+    edit_settings(town, ("[[contest]]", '[input]\nnumbering = "per-file"\n[[contest]]'))
+    assert "T834" in tally("count", WORKBOOK, "复扫.xlsx", cwd=town).err

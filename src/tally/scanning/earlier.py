@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import replace
 from itertools import chain, count
 from pathlib import Path
@@ -18,7 +19,9 @@ from tally.documents.entries.ballot_sheets import sheet_title
 from tally.domain.election import Contest, Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error, refuse, warning
+from tally.records.vote_chain import seen_from
 from tally.scanning.pages import PageAt, in_order
+from tally.scanning.pictures import other_scans, pictures_beside, read_pictures
 from tally.scanning.reading import TRACED, PageKind, PageRead
 from tally.scanning.workbook import PAGE_HEADINGS, Lines, Sheets, headings_of
 from tally.sheets.table import Table
@@ -141,6 +144,24 @@ def traced(kept: Mapping[str, bytes], workbook: str = "") -> Iterator[PageRead]:
         numbers = np.frombuffer(kept["/".join(parts)], "<f2")
         trace = numbers[1:].reshape(-1, TRACED, TRACED)
         yield PageRead(page, PageKind.BALLOT, contest, trace=trace, wide=float(numbers[0]))
+
+
+def of_other_scans(election: Election, workbook: Path, pages: Sequence[PageAt]) -> tuple[list[PageRead], list[Problem]]:
+    """Return the ballots in the workbooks of other scans, with which some `pages` are to be compared. Where one has
+    read their very file, that is said once (T833)."""
+    ballots, said, digests = list[PageRead](), list[Problem](), {page.digest for page in pages}
+    for book in other_scans(workbook, election.folder):
+        shown, again = seen_from(book, election.folder), set[str]()
+        with suppress(Problems):
+            lines = open_workbook(book, shown).table(SCANNED_PAGES).rows
+            again = {line[0] for line in lines if not digests.isdisjoint(line)}
+        if again:
+            found = say("{files} 在这一份里已经读过", files=in_short(sorted(again)))
+            said.append(warning("T833", shown, found, say("两份只计一份；再读一遍是为了核对的，用 tally reconcile")))
+        ballots += (
+            read for read in traced(read_pictures(pictures_beside(book)), shown) if str(read.page.file) not in again
+        )
+    return ballots, said
 
 
 def _ballots(contest: Contest, lines: Lines) -> list[tuple[str, ...]]:

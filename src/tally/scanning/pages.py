@@ -16,7 +16,7 @@ from typing import TYPE_CHECKING, Any
 from tally.counting.twice.scanned_twice import digest_of
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
-from tally.domain.problem import Problem, error
+from tally.domain.problem import Problem, error, warning
 
 if TYPE_CHECKING:
     from PIL.Image import Image
@@ -90,7 +90,7 @@ def _files(paths: Iterable[str], problems: list[Problem]) -> Iterator[tuple[Path
             what = say("这里没有扫描件") if path.exists() else say("没有这个文件或文件夹")
             problems.append(error("T820", given, what, _AS_WHAT))
         unread = (file for file in inside if found and file.suffix.lower() in _NOT_READ)
-        problems += (error("T820", file.name, say("这种文件读不了"), _AS_WHAT) for file in unread)
+        problems += (warning("T820", file.name, say("这种文件读不了"), _AS_WHAT) for file in unread)
         for file in found:
             if (key := file.resolve()) not in seen:
                 seen.add(key)

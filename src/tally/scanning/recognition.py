@@ -99,7 +99,7 @@ def _of_one_sheet(codes: Sequence[str]) -> Sequence[str]:
 
 def another_print() -> UnreadableError:
     """Return that a sheet was printed from other names or seats (T826)."""
-    found = say("这张选票印的候选人、名额或另选他人栏与现在的选举文件不同")
+    found = say("这张选票印的职务、候选人、名额或另选他人栏与现在的选举文件不同")
     return UnreadableError("T826", found, say("确是本次选票的，用 --blank 给出当时印的空白选票；不是的，另行保管"))
 
 

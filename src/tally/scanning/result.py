@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from hashlib import sha256
-from itertools import chain
 from pathlib import Path
 from typing import Any
 
@@ -20,10 +19,18 @@ from tally.records.atomic import write_together
 from tally.records.opening import opening_record
 from tally.records.store import REPLACED, SCANS
 from tally.scanning.blank import blank_form
-from tally.scanning.earlier import decided_elsewhere, new_pages, read_earlier, rulings_kept, traced, traces_of
+from tally.scanning.earlier import (
+    decided_elsewhere,
+    new_pages,
+    of_other_scans,
+    read_earlier,
+    rulings_kept,
+    traced,
+    traces_of,
+)
 from tally.scanning.form import BallotForm
 from tally.scanning.pages import PageAt, find_pages
-from tally.scanning.pictures import WORKBOOK, other_scans, packed, pictures_beside, read_pictures
+from tally.scanning.pictures import WORKBOOK, packed, pictures_beside, read_pictures
 from tally.scanning.printed import printed_forms
 from tally.scanning.reading import PageKind
 from tally.scanning.recognition import codes_on
@@ -147,7 +154,7 @@ def scan(
     if not new:
         raise Problems([*problems, *known, *([] if errors_among(problems) else [_nothing_new()])])
     kept = read_pictures(pictures_beside(path)) if add and path.exists() else {}
-    others = (traced(read_pictures(pictures_beside(book)), book.name) for book in other_scans(path, election.folder))
+    others, read_before = of_other_scans(election, path, new)
     stack = read_stack(
         new,
         forms,
@@ -155,11 +162,11 @@ def scan(
         lambda done: watch(done, len(new)),
         accept_bw=accept_bw,
         numbered={contest.id: earlier.last_number(contest) for contest in election.contests},
-        before=(*traced(kept), *chain(*others)),
+        before=(*traced(kept), *others),
     )
     sheets = sheets_of(election, stack, earlier)
     before = _kept_apart(election, path) if replace else {}
-    said = (*of_blanks, *problems, *known, *remarks_on(election, stack, earlier, translate))
+    said = (*of_blanks, *problems, *known, *read_before, *remarks_on(election, stack, earlier, translate))
     said += (*rulings_kept(election),) if before and election.folder / RULINGS not in before else ()
     if len(stack.of(PageKind.ASIDE)) < len(stack.pages):
         kept |= pictures_of(election, stack) | traces_of(stack.of(PageKind.BALLOT))

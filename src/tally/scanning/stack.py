@@ -69,12 +69,12 @@ def read_stack(
 
 
 def _of_one_print(pages: Sequence[PageRead]) -> list[PageRead]:
-    """Set aside sheets whose code is illegible where the legible ones are mostly of another print (T826)."""
+    """Set aside sheets whose code is illegible where half of their kind are of another print (T826)."""
     other = another_print()
-    foreign, own = sum(page.found == other.found for page in pages), Counter(one.contest for one in pages if one.coded)
+    foreign, own = sum(page.found == other.found for page in pages), Counter(page.contest for page in pages)
     return [
         put_aside(page, other.code, other.found, other.remedy)
-        if page.kind is PageKind.BALLOT and not page.coded and foreign > own[page.contest]
+        if page.kind is PageKind.BALLOT and not page.coded and foreign >= own[page.contest]
         else page
         for page in pages
     ]

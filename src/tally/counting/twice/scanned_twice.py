@@ -5,6 +5,7 @@ Who scans need not be who counts, and a page left out makes up the number. So th
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from hashlib import file_digest
 from pathlib import Path
@@ -41,10 +42,13 @@ def scanned_twice(
         for row, line in enumerate(dict(zip(sheet.rows[0], row, strict=False)) for row in sheet.rows)
         if _is_counted(line.get(NUMBER_HEADING, ""), sheet, piles.get(ids.get(line.get(OFFICE, ""), ""), ()))
     }
-    told = set[str]()
+    told, reads = set[str](), defaultdict[tuple[str, str], list[str]](list)
+    for page, (*_, line) in counted.items():  # one file may have been read into two workbooks
+        reads[_of_its_file(line)] += [page] if line.get(DIGEST) else []
     for page, (sheet, row, line) in counted.items():
         named = (_page(sheet, other) for other in line.get(SAME_STROKES, "").split("、"))
-        if (others := [other for other in named if other in counted]) and page not in told:
+        others = [*dict.fromkeys(one for one in (*named, *reads[_of_its_file(line)]) if one in counted and one != page)]
+        if others and page not in told:
             told.update(others)
             numbers = tuple(
                 of_workbook("" if theirs is sheet else theirs.file, cells[NUMBER_HEADING])
@@ -53,6 +57,10 @@ def scanned_twice(
             figures = {"office": line[OFFICE], "numbers": numbers}
             found = say("{office}票号{numbers}的笔迹几乎一样，可能是同一张票扫了两次；都已计入", **figures)
             yield warning("T834", sheet.place(row), found, ONE_OR_TWO)
+
+
+def _of_its_file(line: Mapping[str, str]) -> tuple[str, str]:
+    return line.get(DIGEST, ""), line.get(PAGE, "")
 
 
 def digest_of(file: Path) -> str:
@@ -67,7 +75,7 @@ def of_workbook(workbook: str, name: str) -> str:
 
 
 def _page(sheet: Table, name: str) -> str:
-    return name if _OF in name else of_workbook(sheet.file.rpartition("/")[2], name)
+    return name if _OF in name else of_workbook(sheet.file, name)
 
 
 def _is_counted(number: str, sheet: Table, piles: Sequence[PileCount]) -> bool:

@@ -9,7 +9,7 @@ import pytest
 from openpyxl import load_workbook
 from openpyxl.styles import Font, PatternFill
 
-from building import NAMES, TEN, a_whole_folder, a_workbook
+from building import NAMES, TEN, a_whole_folder, a_workbook, edit_settings
 from running import Run, tally
 
 LIST = [("姓名",), *zip(NAMES)]
@@ -134,3 +134,53 @@ def test_the_terms_of_a_forms_question(note: str, quoted: bool, warned: bool, tm
     a_workbook(a_whole_folder(tmp_path) / "ballots.xlsx", {"Sheet1": [head, *rows]})
     run = count(tmp_path)
     assert (run.status, note in run.account, "T877" in run.err) == (0, quoted, warned)
+
+
+@pytest.mark.parametrize(
+    "row",
+    [
+        ("原委员高山同志另有任用，提名丙三同志为候选人",),
+        ("组织委员", "高山", "不再提名", "丙三"),
+        ("丙三", "高山", "不再提名"),
+        ("丙三三", "另有任用"),
+        ("经办人：丙三", "退选"),
+        ("丙三", "同意", 30, "不同意", 0),
+        ("丙三", "不再提名为副镇长人选"),
+    ],
+)
+def test_words_for_leaving_that_are_of_somebody_or_something_else(row: Sequence[object], tmp_path: Path) -> None:
+    a_workbook(a_whole_folder(tmp_path) / "candidates.xlsx", {"党委委员": LIST, "批复": [row]})
+    assert "T885" not in tally("verify-margin", cwd=tmp_path).err
+
+
+def test_nobody_is_named_with_health_or_discipline(tmp_path: Path) -> None:
+    sheets = {"党委委员": LIST, "体检结果": [(name, "不合格" if name == "丙三" else "合格") for name in NAMES]}
+    a_workbook(a_whole_folder(tmp_path) / "candidates.xlsx", sheets | {"丙三病历": [("略",)]})
+    a_workbook(tmp_path / "丙三受处分情况.xlsx", {"表": [("略",)]})
+    run = count(tmp_path)
+    assert ("丙三" in run.err + run.account, "…体检…" in run.err, "…处分….xlsx" in run.account) == (False, True, True)
+
+
+def test_the_list_is_the_sheet_that_the_settings_name(tmp_path: Path) -> None:
+    a_workbook(a_whole_folder(tmp_path) / "candidates.xlsx", {"初步人选": LIST, "定稿": LIST})
+    edit_settings(tmp_path, ("#党委委员", "#定稿"))
+    assert "另有工作表 “初步人选”，" in tally("verify-margin", cwd=tmp_path).err
+
+
+def test_what_a_counted_file_was_made_of_is_not_named(tmp_path: Path) -> None:
+    tally("convert", "ballots.xlsx", "b.csv", cwd=a_whole_folder(tmp_path))
+    assert tally("count", "b.csv", cwd=tmp_path).account == ""
+
+
+def test_a_note_is_not_lost_among_many_workbooks(tmp_path: Path) -> None:
+    for village in range(13):
+        a_workbook(a_whole_folder(tmp_path) / f"{village}村住宿.xlsx", {"表": [("房间", village)]})
+    a_workbook(tmp_path / "留言.xlsx", {"表": [("两列录反了",)]})
+    assert "照它们：留言.xlsx、" in count(tmp_path).account
+    assert tally("count", "ballots.xlsx", "--verbose", cwd=tmp_path).account.count("住宿") == 13
+
+
+@pytest.mark.parametrize(("remark", "quoted"), [("代投 见登记.pdf 第2页", True), ("Scan 01.pdf 第2页", False)])
+def test_a_remark_is_no_page_of_a_scan(remark: str, quoted: bool, tmp_path: Path) -> None:
+    a_whole_folder(tmp_path, [[*TEN[0], "", "", "", remark], *TEN[1:]])
+    assert (remark in count(tmp_path).account) == quoted

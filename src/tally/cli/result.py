@@ -94,11 +94,11 @@ def show_unused(console: Console, unused: Iterable[Unused]) -> None:
 def show_beside_lists(console: Console, election: Election) -> None:
     """Put what else the candidate lists hold before whoever proves a margin with them. Most hold nothing else, and
     then no array library is loaded."""
-    from tally.folder.set_apart import further_sheets, set_apart
+    from tally.folder.set_apart import set_apart, sheets_passed_over
 
     with_lines = {one.place.rpartition(" › ")[0] for one in election.remarks if one.code in ("T254", "T258")}
     remarks = (who.remark for contest in election.contests for who in contest.candidates)
-    if with_lines or any(remarks) or any(set_apart(election)) or further_sheets(election):
+    if with_lines or any(remarks) or any(set_apart(election)) or sheets_passed_over(election):
         from tally.ballots.notes.beside_lists import beside_lists
         from tally.ballots.notes.unused_account import account
 

@@ -246,6 +246,7 @@ class Election:
     rule_file: str = ""
     roster: Mapping[str, tuple[Standing, ...]] | None = None
     inputs: tuple[InputFile, ...] = ()
+    lists: frozenset[str] = field(default=frozenset(), compare=False)  # the sheets that the candidates stand in
     remarks: tuple[Problem, ...] = ()
     unit_facts: Annotated[Mapping[str, object], Setting("供 tally check 核对的情况", written=UnitFacts)] = field(
         default_factory=dict

@@ -85,6 +85,7 @@ def read_election(path: Path, *, before_the_vote: bool = False) -> Election:
         rule_file=data["rules"] if _is_a_file(data["rules"]) else "",
         roster=people,
         inputs=tuple(dict.fromkeys(file.inputs)),
+        lists=frozenset(file.read_from),
         remarks=remarks,
         previous=previous,
         people=lists.roster.lines if lists.roster else None,

@@ -7,39 +7,30 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
-from contextlib import suppress
 from statistics import mode
 
 from tally.domain.election import Election
 from tally.domain.frozen import frozen
 from tally.domain.message import say
-from tally.domain.problem import Problem, Problems, Severity, place, warning
+from tally.domain.problem import Problem, Severity, place, warning
 from tally.domain.regex import regex
 from tally.folder.candidate_notes import puts_in_doubt
-from tally.folder.roster import ROSTER
-from tally.folder.team import TEAM_SHEET
+from tally.folder.further_sheets import (
+    COLUMNS,
+    OF_A_LIFE,
+    ROWS,
+    further_sheets,
+    leaving,
+    said_to_leave,
+    sheets_of_lists,
+)
 from tally.names.normalise import name_key
 from tally.sheets.table import Table
-from tally.sheets.workbook import open_workbook
 
-_SHEETS, _ROWS, _COLUMNS = 12, 300, 64  # looked at
-_SMALL = 1 << 18  # bytes of a workbook in which every sheet is read
-_A_PAGE = 2000  # characters of a row
 _FEW = 2  # people
 _NO = regex(r"(?i)[否无不×✕✗☐□x0n]?|[-—－/／]+|没有|不是|正常|no|false")
 _YES = regex(r"(?i)[是有已1y]|yes|true|\W\ufe0f?")
 _A_DAY = regex(r"20\d\d[\d年月日./-]{2,7}|\d\d?月\d\d?日")
-# Of the candidacy alone: what is said of health or discipline must not reach the hall's screen with a name.
-_LEAVES = regex(
-    "不再?(参选|参加选举|予?提名|作为?候选|列[为入])|退出(?!现役)|[退弃]选|放弃|撤回|剔除|删除|取消.{0,6}资格|辞去候选"
-)
-_MAY_LEAVE = regex("淘汰|落选|被差|差额?[掉下]|调[离出]")  # or did so years ago
-_STANDS_NO_MORE = regex(
-    "不再?(参选|参加选举|予?提名|作为候选人)|退出(本次)?(候选|选举)|退选|撤回提名|取消(提名|候选人?资格)|另有任用"
-    r"|(?<=\|)([不未](同意|通过|批准)|不合格)(?=[|，,]|$)"
-)
-_OF_A_COMMITTEE = regex("[党纪]工?委委员|([党纪]委)?副?书记")  # lists for the day's other votes
-_OF_A_LIFE = regex("[上历往]一?届|曾|原单位|原岗")
 _OF_ORIGIN = regex(r"(所[在属])?(乡镇|街道|乡镇\W?街道\W?|党工?委)|届[次别]|版本|批次|班子|选举")  # headings
 _OF_THE_FIRST_VOTE = regex("预选(得票|赞成票?|票)数?")  # heading
 _OF_THOSE_WHO_STAND = regex(  # sheets
@@ -64,50 +55,23 @@ def set_apart(election: Election) -> Iterator[Apart]:
     """Yield who still stands and is set apart under words that are not known merely to describe a person."""
     out = {name_key(name) for contest in election.contests for name in contest.withdrawn or ()}
     lists = [{name_key(who.name) for who in contest.candidates} for contest in election.contests]
-    for table in _sheets(election):
+    for table in sheets_of_lists(election):
         cells = _names(table, set().union(*lists))
         whole = [people for people in lists if people and people <= cells.keys()]
         found = [one for people in whole for one in _in_columns(table, {key: cells[key] for key in sorted(people)})]
         yield from (one for one in (found if whole else _on_a_sheet(table, cells)) if not out.issuperset(one.names))
-    people = set().union(*lists) - out
-    for table in (*_further_sheets(election), *_tables(election, ROSTER, TEAM_SHEET)):
-        yield from _said_to_leave(table, people)
+    yield from (Apart(*one, gone=True) for one in said_to_leave(election, set().union(*lists) - out))
 
 
-def further_sheets(election: Election) -> dict[str, list[str]]:
-    """Return by workbook the sheets that hold something and are no contest's list, but for those of which a
-    warning speaks. What they say may be private."""
-    found: dict[str, list[str]] = {}
-    tables = _further_sheets(election)
+def sheets_passed_over(election: Election) -> dict[str, list[str]]:
+    """Return by workbook the names of the `further_sheets`, but for those of which a warning speaks."""
+    tables, found = further_sheets(election), dict[str, list[str]]()
     told = [f"{one.place} › " for one in set_apart(election) if one.gone] if tables else []
     for table in tables:
-        of_ballots = any("票号" in row for row in table.rows[:_ROWS])  # these have their own readers
+        of_ballots = any("票号" in row for row in table.rows[:ROWS])  # these have their own readers
         if not of_ballots and not any(where.startswith(f"{place(table.file, table.sheet)} › ") for where in told):
             found.setdefault(table.file, []).append(table.sheet)
     return found
-
-
-def _further_sheets(election: Election) -> list[Table]:
-    tables = [table for table in _sheets(election) if any(map(any, table.rows))]
-    lists = []
-    for contest in election.contests:
-        people = {name_key(who.name) for who in contest.candidates}
-        whole = [table for table in tables if people == _names(table, people).keys()]
-        lists += sorted(whole, key=lambda table: table.sheet != contest.office)[:1]
-    alone = len({table.file for table in tables}) == len(tables)
-    return [table for table in tables if not (alone or table in lists or _OF_A_COMMITTEE.fullmatch(table.sheet))]
-
-
-def _said_to_leave(table: Table, people: set[str]) -> Iterator[Apart]:
-    """Yield the one or two candidates in whose row, or sentence, stand words for leaving; only these are repeated."""
-    found = []
-    for row, texts in enumerate(table.rows[:_ROWS]):
-        line = "|".join("".join(text.split()) for text in texts[:_COLUMNS])
-        for part in re.split("[。；;]", line) if len(line) <= _A_PAGE else ():
-            named, said = [name for name in sorted(people) if name in part], _STANDS_NO_MORE.search(part)
-            if said and len(named) == 1 and not _OF_A_LIFE.search(part):
-                found.append(Apart(table.place(row), said[0].strip("|"), (*named,), gone=True))
-    yield from found if len(found) <= _FEW else ()
 
 
 def gone_by_the_list(election: Election, said: Sequence[Problem] = ()) -> Iterator[Problem]:
@@ -124,39 +88,15 @@ def _is_of_people(problem: Problem) -> bool:
     return problem.code in ("T279", "T885") and problem.severity is Severity.WARNING
 
 
-def _sheets(election: Election) -> Iterator[Table]:
-    """Yield the sheets that people see; of a large workbook those that are called after an office, or for leaving."""
-    for name in dict.fromkeys(file.path for file in election.inputs if file.role == "candidates"):
-        yield from _tables(election, name, *(contest.office for contest in election.contests))
-
-
-def _tables(election: Election, name: str, *wanted: str) -> Iterator[Table]:
-    with suppress(Problems, OSError):  # a list in a text
-        small, book = (election.folder / name).stat().st_size <= _SMALL, open_workbook(election.folder / name, name)
-        for sheet in (one for one in book.sheet_names[:_SHEETS] if small or one in wanted or _leaving(one)):
-            with suppress(Problems):  # one that is no list must not hide the next
-                yield from [table] if (table := book.table(sheet)).visible else ()
-
-
 def _names(table: Table, people: set[str]) -> _Cells:
     """Return the first cell that names each of some people, alone or among others."""
     named = re.compile(rf"(?<!\w)({'|'.join(map(re.escape, sorted(people)))})(?:同志)?(?!\w)")
     found: dict[str, tuple[int, int]] = {}
-    for row, texts in enumerate(table.rows[:_ROWS] if people else ()):
-        line = "".join("|".join(texts[:_COLUMNS]).split())
+    for row, texts in enumerate(table.rows[:ROWS] if people else ()):
+        line = "".join("|".join(texts[:COLUMNS]).split())
         for one in named.finditer(line):
             found.setdefault(one[1], (row, line.count("|", 0, one.start())))
     return found
-
-
-def _leaving(text: str) -> str:
-    """Return the words of a heading or a title that say that those below it stand no longer.
-
-    >>> [*map(_leaving, ("是否撤回", "上届委员不再提名", "调离时间", "上届是否落选", "不同意票", "处分撤销时间"))]
-    ['撤回', '不再提名', '调离', '', '', '']
-    """
-    said = _LEAVES.search(text) or (None if _OF_A_LIFE.search(text) else _MAY_LEAVE.search(text))
-    return said[0] if said else ""
 
 
 def _in_columns(table: Table, cells: _Cells) -> Iterator[Apart]:
@@ -164,12 +104,12 @@ def _in_columns(table: Table, cells: _Cells) -> Iterator[Apart]:
     another town or term, as a row too many from the county's table is, or had no majority in the preliminary vote."""
     top, few = min(row for row, _ in cells.values()), min(_FEW, len(cells) // 3)
     head = next((row for row in reversed(range(top)) if any(table.rows[row])), None)
-    for column, heading in enumerate(table.rows[head][:_COLUMNS]) if head is not None else ():
+    for column, heading in enumerate(table.rows[head][:COLUMNS]) if head is not None else ():
         texts = {name: table.text(row, column).strip() for name, (row, _) in cells.items()}
         without = tuple(name for name, text in texts.items() if _NO.fullmatch(text))
         filled = {name: text for name, text in texts.items() if name not in without}
         where = table.place(head or 0, column)
-        if words := _leaving(heading):
+        if words := leaving(heading):
             ticked = tuple(name for name, text in filled.items() if _YES.fullmatch(text) or _A_DAY.fullmatch(text))
             yield from [Apart(where, words, ticked, gone=True)] if 0 < len(ticked) <= len(without) else ()
         elif _OF_ORIGIN.fullmatch(heading.strip()) and filled:
@@ -183,7 +123,7 @@ def _in_columns(table: Table, cells: _Cells) -> Iterator[Apart]:
             words = f"{heading.strip()}：{'、'.join(low.values())}"
             yield from [Apart(where, words, (*low,), gone=False)] if 0 < len(low) <= few else ()
         elif all(map(_YES.fullmatch, filled.values())) and 0 < len(odd := min((*filled,), without, key=len)) <= few:
-            describes = _OF_A_LIFE.search(heading) or not puts_in_doubt(heading.strip())
+            describes = OF_A_LIFE.search(heading) or not puts_in_doubt(heading.strip())
             yield from () if describes else [Apart(where, heading.strip(), odd, gone=False)]
 
 
@@ -191,6 +131,6 @@ def _on_a_sheet(table: Table, cells: _Cells) -> Iterator[Apart]:
     """Yield the few candidates of a sheet that has no more of them."""
     if 0 < len(cells) <= 2 * _FEW:
         titles = ("".join(texts) for texts in table.rows[: min(cells.values())[0]] if sum(map(bool, texts)) == 1)
-        words = next(filter(None, map(_leaving, (table.sheet, *titles))), "")
+        words = next(filter(None, map(leaving, (table.sheet, *titles))), "")
         if words or not _OF_THOSE_WHO_STAND.search(table.sheet):
             yield Apart(place(table.file, table.sheet), words or table.sheet, tuple(cells), gone=bool(words))

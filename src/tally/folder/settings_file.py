@@ -31,6 +31,7 @@ class SettingsFile(Reader):
         self.mistyped = mistyped_paths(problems)
         self.folder = path.parent
         self.sheets: dict[str, Sequence[str]] = {}  # of each workbook of which a table was read
+        self.read_from: set[str] = set()  # the places of those tables
         self.inputs = [InputFile(role, path.name, hashlib.sha256(content).hexdigest())]
         self._open = cache(open_workbook)  # both lists of one workbook come from the same bytes
         self.values = self.read(shape, tables)
@@ -79,10 +80,12 @@ class SettingsFile(Reader):
         if Path(workbook.shown).suffix.lower() in DELIMITED:
             sheet = ""  # a text is the one sheet it is, whatever it is called
         try:
-            return workbook.table(the_sheet(workbook, sheet if mark else None, place(self.file, path)))
+            table = workbook.table(the_sheet(workbook, sheet if mark else None, place(self.file, path)))
         except Problems as refused:
             self.problems += map(_a_sheet_each, refused.problems) if role == "candidates" else refused.problems
             return None
+        self.read_from.add(place(table.file, table.sheet))
+        return table
 
 
 def _a_sheet_each(problem: Problem) -> Problem:

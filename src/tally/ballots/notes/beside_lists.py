@@ -6,20 +6,21 @@ from collections import Counter
 from collections.abc import Container, Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
-from itertools import chain
+from itertools import chain, filterfalse
 
 import numpy as np
 
 from tally.ballots.ballot_columns import NUMBER_HEADING, REMARK_HEADING
 from tally.ballots.notes.other_occasion import of_another_congress
-from tally.ballots.notes.unused import KEPT, Unused, as_notes, both_ends, quoted_line, texts_of
+from tally.ballots.notes.unused import KEPT, Unused, as_notes, both_ends, discreet, quoted_line, texts_of
 from tally.ballots.rulings.rulings_file import holds_rulings
 from tally.ballots.unfollowed.routine_words import own_names
 from tally.ballots.weighty_words import UNDOES, weight
 from tally.domain.election import Election
 from tally.domain.problem import Problem, Problems
 from tally.domain.regex import regex
-from tally.folder.set_apart import further_sheets, set_apart
+from tally.folder.further_sheets import PRIVATE
+from tally.folder.set_apart import set_apart, sheets_passed_over
 from tally.names.brackets import describes
 from tally.names.normalise import name_key
 from tally.names.titles import is_likely_name
@@ -68,12 +69,12 @@ def beside_candidates(election: Election) -> Iterator[Unused]:
     told = " ".join(str(one.found.values.get("remark")) for one in election.remarks if one.code == "T279")
     listed = {"姓名", "name", *map(name_key, own)}
     yield from headings_of_few(election)
-    for file, sheets in further_sheets(election).items():
-        yield Unused(file, tuple(quoted_line([sheet]) for sheet in sheets), len(sheets), tabs=True)
+    for file, sheets in sheets_passed_over(election).items():
+        yield Unused(file, tuple(quoted_line([discreet(sheet)]) for sheet in sheets), len(sheets), tabs=True)
     for name in dict.fromkeys(file.path for file in election.inputs if file.role == "candidates"):
         with suppress(Problems):  # a list in a text
             book = open_workbook(election.folder / name, name)
-            for grid in map(book.grid, book.sheet_names[:_SHEETS]):
+            for grid in map(book.grid, filterfalse(PRIVATE.search, book.sheet_names[:_SHEETS])):
                 rows = [texts_of(grid, grid.codes[:, row]) for row in both_ends(np.arange(grid.rows))]
                 apart = [
                     texts for texts in rows if listed.isdisjoint(map(name_key, texts)) or _is_of_seats(texts, election)

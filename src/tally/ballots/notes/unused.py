@@ -7,6 +7,7 @@ the other columns and the lines round the ballots before the counters, who know 
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
+from pathlib import PurePosixPath
 
 import numpy as np
 
@@ -14,6 +15,7 @@ from tally.ballots.addresses import masked
 from tally.ballots.weighty_words import shortened
 from tally.domain.frozen import frozen
 from tally.domain.regex import regex
+from tally.folder.further_sheets import PRIVATE
 from tally.sheets.grid import Codes, Grid
 
 KEPT = 120  # texts of a sheet or a column, and cells of a row
@@ -53,6 +55,16 @@ def quoted_line(texts: Sequence[str]) -> str:
     """Return texts as one line in quotation marks, fit for the hall's screen: short, without anybody's numbers."""
     line = masked(" ".join(texts))
     return f"“{shortened(line, _LONGEST)}”" if line else ""
+
+
+def discreet(name: str) -> str:
+    """Return the name of a sheet or a file; of one on health or discipline, not whose it is.
+
+    >>> discreet("张三处分决定.pdf"), discreet("就餐名单.xlsx")
+    ('…处分….pdf', '就餐名单.xlsx')
+    """
+    private = PRIVATE.search(name)
+    return f"…{private[0]}…{PurePosixPath(name).suffix}" if private else name
 
 
 def both_ends(rows: Sequence[int] | np.ndarray) -> list[int]:

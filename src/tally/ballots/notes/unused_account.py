@@ -29,18 +29,15 @@ def account(unused: Iterable[Unused], *, whole: bool = False, heading: Message =
     alike: dict[object, list[Unused]] = {}
     for one in dict.fromkeys(unused):
         more = (say("……共{count}处", count=one.count),) if one.texts[_SHOWN:] else ()
+        shown = one.texts if whole and len(one.texts) == one.count else (*one.texts[:_SHOWN], *more)
         if one.struck:
-            yield say("{place} 里划掉了 {texts}，计票没有照它", place=one.place, texts=(*one.texts[:_SHOWN], *more))
+            yield say("{place} 里划掉了 {texts}，计票没有照它", place=one.place, texts=shown)
         elif one.painted:
-            yield say("{place} 里 {texts} 涂着颜色，计票没有照它", place=one.place, texts=(*one.texts[:_SHOWN], *more))
+            yield say("{place} 里 {texts} 涂着颜色，计票没有照它", place=one.place, texts=shown)
         elif one.tabs:
-            yield say("{place} 里另有工作表 {texts}，没有照它们", place=one.place, texts=(*one.texts[:_SHOWN], *more))
+            yield say("{place} 里另有工作表 {texts}，没有照它们", place=one.place, texts=shown)
         elif one.files:
-            yield say(
-                "{place}选举目录里还有这些文件，计票没有照它们：{texts}",
-                place=one.place,
-                texts=(*one.texts[:_SHOWN], *more),
-            )
+            yield say("{place}选举目录里还有这些文件，计票没有照它们：{texts}", place=one.place, texts=shown)
         else:
             alike.setdefault((one.heading, one.texts), []).append(one)
     if not whole and len(alike) > _PLACES and _are_one_form(sheets := [one for some in alike.values() for one in some]):

@@ -30,7 +30,9 @@ _HEADINGS = 3  # rows over a table
 _FEW = 12  # ballots, among which every text may be another
 _MOST = 2000  # texts of a column that are looked at
 _OF_A_FORM = regex("(?i)来源(详情)?|来自IP|提交(答卷)?时间")  # headings
-_OUR_REMARK = regex(rf"(?i){BLANK_BALLOT}|({BLANK_BALLOT}；)?[^，；]+\.[a-z]{{3,4}}( \(\d+\))? 第\d+页")  # of a scan
+_OUR_REMARK = regex(
+    rf"(?i){BLANK_BALLOT}|({BLANK_BALLOT}；)?([^，；\s]+|[ -~]+)\.[a-z]{{3,4}}( \(\d+\))? 第\d+页"
+)  # of a scan
 # A form's question that says which answers count, or that it is no election's.
 _TERMS = regex("^(?=.{10})(?=.*委员)(?!.*(整票|部分|多选)无效).*(无效|作废|截止|测试|演练|摸底|推荐|预选)")
 _A_LABEL = 4  # characters of a heading

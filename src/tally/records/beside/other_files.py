@@ -12,7 +12,7 @@ from pathlib import Path
 
 from tally.ballots.ballot_file import SCANNED_PAGES, SCANNED_PICTURES
 from tally.ballots.notes.beside_lists import remarks_on_candidates
-from tally.ballots.notes.unused import Unused, quoted_line
+from tally.ballots.notes.unused import Unused, discreet, quoted_line
 from tally.ballots.rulings.rulings_file import SHEETS
 from tally.ballots.weighty_words import UNDOES, weight
 from tally.counting.canvass import Canvass
@@ -21,11 +21,12 @@ from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems
 from tally.domain.recorded import Record
 from tally.domain.regex import regex
+from tally.records import journal
 from tally.records.beside.other_candidates import is_against, short_lines
 from tally.records.beside.workbooks import MOST_BYTES, left_with_the_congress, workbooks_beside
 from tally.records.lying_about import TEXTS, misnamed_workbooks, put_by_people, rooms
 from tally.records.printed.paper_index import is_a_paper
-from tally.records.vote_chain import seen_from
+from tally.records.vote_chain import OUT, seen_from
 from tally.sheets.formats.xlsx import Spreadsheet
 from tally.sheets.workbook import open_workbook
 
@@ -33,6 +34,7 @@ _KINDS = TEXTS | {".pdf", ".ofd", ".jpg", ".jpeg", ".png", ".heic", ".bmp", ".rt
 _IN_PLACE_OF_A_SHEET = _KINDS - {".txt", ".md"} | {".lnk", ".url"}
 _NAMED = 5  # files
 _OF_BALLOTS = regex("[选张号废效疑]票|[党纪]委[票0-9]|[列行]录")
+_OF_THE_COUNT = regex("票|更正|[当落]选")  # in a name
 _SHORT = 400  # bytes; a longer text is a speech or a method
 _MOST, _BOOKS = 64, 16  # files; workbooks that are opened
 _SMALL, _A_PAGE, _FEW = 1 << 15, 1000, 48  # bytes, cells, filled ones
@@ -49,7 +51,7 @@ def not_made_use_of(canvass: Canvass, said: Sequence[Problem], record: Record) -
     homes = rooms(folder)
     files = [path for path in sorted(put_by_people(folder, homes, _KINDS)) if not is_a_paper(path.name)]
     books = workbooks_beside(record, folder, known, outside=False) if election.title else ()
-    files += sorted({path for path in books if path.suffix.lower() in SHEETS} - read)
+    files += sorted(_not_copied({path for path in books if path.suffix.lower() in SHEETS} - read, record, folder))
     files += left_with_the_congress(record, folder, _KINDS | SHEETS)
     files += sorted(
         {*misnamed_workbooks(homes, read), *filter(_is_large, put_by_people(folder, homes, SHEETS))} - {*read, *files}
@@ -59,9 +61,24 @@ def not_made_use_of(canvass: Canvass, said: Sequence[Problem], record: Record) -
 
         alike = Counter((path.parent, path.suffix) for path in files)  # those of a series are scans: they come last
         files.sort(key=lambda path: (is_a_usual_paper(path), alike[path.parent, path.suffix]))
+        if files[_BOOKS // 2 :]:  # not all will be shown
+            weights = {path: max(map(weight, _short_texts(path)), default=0) for path in files[:_MOST]}
+            files.sort(key=lambda path: (-weights.get(path, 0), _OF_THE_COUNT.search(path.stem) is None))
         told = (path for path in files[:_MOST] if path.suffix.lower() in SHEETS or not is_routine(path))
         if names := tuple(_named(path, folder) for path in told):
             yield Unused("", names, len(names) + len(files[_MOST:]), files=True)
+
+
+def _not_copied(books: set[Path], record: Record, folder: Path) -> set[Path]:
+    """Return the workbooks but for those of which `convert` or `reconcile` made one that was counted."""
+    counted = {file["path"] for file in record["inputs"]}
+    with suppress(Problems, OSError, KeyError, AttributeError, TypeError):  # no journal, or not as it was written
+        copies = (line for line in (journal.read(folder / OUT) if books else ()) if line["act"] == "copied")
+        sources = {
+            digest for line in copies if line["details"]["path"] in counted for digest in line["inputs"].values()
+        }
+        return {path for path in books if not sources or journal.sha256(path) not in sources}
+    return books
 
 
 def _not_scanned(files: list[Path], record: Record, folder: Path) -> list[Path]:
@@ -131,4 +148,4 @@ def _named(path: Path, folder: Path) -> str:
     with suppress(OSError):
         if path.suffix.lower() == ".txt" and path.stat().st_size <= _SHORT:
             return seen_from(path, folder) + quoted_line([text_of(path)])
-    return seen_from(path, folder)
+    return discreet(seen_from(path, folder))

@@ -1,0 +1,100 @@
+"""The sheets beside a list of candidates (名单旁边的工作表), and the words with which they take somebody off it.
+
+They may tell of health, kin or a reprimand. So of what stands in them only such words are ever repeated.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Iterator
+from contextlib import suppress
+from functools import lru_cache
+from pathlib import Path
+
+from tally.domain.election import Election
+from tally.domain.problem import Problems, place
+from tally.domain.regex import regex
+from tally.folder.roster import ROSTER
+from tally.folder.team import TEAM_SHEET
+from tally.names.titles import is_likely_name
+from tally.sheets.table import Table
+from tally.sheets.workbook import open_workbook
+
+_SHEETS, ROWS, COLUMNS = 12, 300, 64  # looked at
+_SMALL = 1 << 18  # bytes of a workbook in which every sheet is read
+_FEW = 2  # people
+PRIVATE = regex("体检|健康|病|处分|廉政|违纪|信访|举报|立案|留置")  # in what a sheet or a file is called
+# Of the candidacy alone: what is said of health or discipline must not reach the hall's screen with a name.
+_LEAVES = regex(
+    "不再?(参选|参加选举|予?提名|作为?候选|列[为入])|退出(?!现役)|[退弃]选|放弃|撤回|剔除|删除|取消.{0,6}资格|辞去候选"
+)
+_MAY_LEAVE = regex("淘汰|落选|被差|差额?[掉下]|调[离出]")  # or did so years ago
+OF_A_LIFE = regex("[上历往]一?届|曾|原单位|原岗")
+_STANDS_NO_MORE = (
+    "不再?(参选|参加选举|予?提名(?!为)|作为候选人)|退出(本次)?(候选|选举)|退选|撤回提名|取消(提名|候选人?资格)|另有任用"
+)
+_IN_A_CELL = regex(f"(本人|自愿|申请|已|因.{{1,8}}?，?)*(?P<words>{_STANDS_NO_MORE})")
+_A_VERDICT = regex("(?P<words>[不未](同意|通过|批准)|不合格)(，.*)?$")
+_OF_ANOTHER_VOTE = regex("[党纪]工?委委员|([党纪]委)?副?书记")  # sheets
+
+
+def leaving(text: str) -> str:
+    """Return the words of a heading or a title that say that those below it stand no longer.
+
+    >>> [*map(leaving, ("是否撤回", "上届委员不再提名", "调离时间", "上届是否落选", "不同意票", "处分撤销时间"))]
+    ['撤回', '不再提名', '调离', '', '', '']
+    """
+    said = _LEAVES.search(text) or (None if OF_A_LIFE.search(text) else _MAY_LEAVE.search(text))
+    return said[0] if said else ""
+
+
+def sheets_of_lists(election: Election) -> Iterator[Table]:
+    """Yield the sheets that people see; of a large workbook those that are called after an office, or for leaving."""
+    for name in dict.fromkeys(file.path for file in election.inputs if file.role == "candidates"):
+        yield from _tables(election, name, *(contest.office for contest in election.contests))
+
+
+def further_sheets(election: Election) -> list[Table]:
+    """Return those that hold something and are no list of this vote, nor called after another of the day."""
+    others = (table for table in sheets_of_lists(election) if place(table.file, table.sheet) not in election.lists)
+    return [table for table in others if any(map(any, table.rows)) and not _OF_ANOTHER_VOTE.fullmatch(table.sheet)]
+
+
+def said_to_leave(election: Election, people: Collection[str]) -> Iterator[tuple[str, str, tuple[str]]]:
+    """Yield place, words and name where such a sheet, or the roster's workbook, has words for leaving behind one or
+    two of the `people` (keys)."""
+    named = re.compile(rf"(?<!人：)(?P<name>{'|'.join(map(re.escape, sorted(people)))})(同志)?")
+    for table in (*further_sheets(election), *_tables(election, ROSTER, TEAM_SHEET)) if people else ():
+        rows = enumerate(table.rows[:ROWS]) if not PRIVATE.search(table.sheet) else ()
+        found = [(table.place(at), words, (name,)) for at, row in rows for name, words in _in_a_row(row, named)]
+        yield from found if len(found) <= _FEW else ()
+
+
+def _in_a_row(row: Collection[str], named: re.Pattern[str]) -> Iterator[tuple[str, str]]:
+    """Yield a name with the words right behind it, or in a later cell before anybody else's name."""
+    line = "|".join(filter(None, row))[: 50 * COLUMNS].replace(" ", "").replace("\u3000", "")
+    for one in () if OF_A_LIFE.search(line) else named.finditer(line):
+        behind, *cells = line[one.end() :].split("|")
+        said = _IN_A_CELL.match(behind)
+        voted = any(cell in ("同意", "通过") for cell in cells)  # then 不同意 heads a figure
+        for cell in cells if not behind and line[one.start() - 1 : one.start()] in ("", "|") else ():
+            if said or is_likely_name(cell):
+                break
+            said = _IN_A_CELL.match(cell) or (None if voted else _A_VERDICT.match(cell))
+        yield from [(one["name"], said["words"])] if said else ()
+
+
+def _tables(election: Election, name: str, *wanted: str) -> tuple[Table, ...]:
+    with suppress(Problems, OSError):  # a list in a text
+        stat = (election.folder / name).stat()
+        return _read((election.folder / name).absolute(), name, wanted, stat.st_size, stat.st_mtime_ns)
+    return ()
+
+
+@lru_cache(maxsize=4)  # one command asks several times; the desk asks again when the file has changed
+def _read(path: Path, name: str, wanted: tuple[str, ...], size: int, _saved: int) -> tuple[Table, ...]:
+    book, tables = open_workbook(path, name), []
+    for sheet in (one for one in book.sheet_names[:_SHEETS] if size <= _SMALL or one in wanted or leaving(one)):
+        with suppress(Problems):  # one that is no list must not hide the next
+            tables.append(book.table(sheet))
+    return tuple(table for table in tables if table.visible)

@@ -1,26 +1,34 @@
 """An empty ballot that people give (`--blank`), as a form: its empty cells are the boxes.
 
-Each is the candidate's whose name stands beside it. Where names cannot be read, candidates stand from left to right,
-row after row, in ballot order. After them come the places for other people.
+Each is the candidate's whose name stands in line with it, and its heading says what it is for. Where names cannot
+be read, candidates stand from left to right, row after row, in ballot order. After them come other people's places.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import replace
+from functools import partial
 from pathlib import Path
+from statistics import median
+from typing import TYPE_CHECKING
 
 from tally.ballots.headings import SIGN, WRITE_IN
 from tally.domain.election import Contest
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error, warning
-from tally.scanning.blank_names import Named, named, seats_printed, texts_of
-from tally.scanning.form import SAME, BallotForm, FormCell, cells_on
+from tally.scanning.blank_names import Named, NoBoxesError, named, seats_printed, texts_of
+from tally.scanning.blank_places import has_room, is_alike, other_places
+from tally.scanning.form import SAME, SIDES, BallotForm, FormCell, cells_on, touches, with_names
 from tally.scanning.name_prints import SAME_NAME, likeness
 from tally.scanning.pages import PageAt, UnreadableError, load
 from tally.scanning.words import with_words
 
-_ALIKE = 0.12  # between the sizes of boxes that belong together
+if TYPE_CHECKING:
+    from PIL.Image import Image
+
+_TURNS = (0, 180, 90, 270)
 
 
 def blank_form(
@@ -36,38 +44,82 @@ def blank_form(
         page = load(PageAt(file, 1, file.name))
     except UnreadableError as unreadable:
         raise Problems([error(unreadable.code, file.name, unreadable.found, unreadable.remedy)]) from None
-    cells = cells_on(page.picture)
-    empty, texts = [cell for cell in cells if not cell.printed], texts_of(file, page.picture, cells)
-    names = named(cells, texts, contest)
+    form_on = partial(_form_on, file=file, contest=contest, own=own, code=next(iter(codes), ""), exact=exact)
+    has_text = any(texts_of(file, page.picture, cells_on(page.picture)).values())
+    for turned in () if has_text else (page.picture.rotate(turn, expand=True) for turn in _TURNS):
+        # Any sheet may lie the wrong way in a scanner. Only the names tell: the table may be the same either way.
+        with suppress(Problems):
+            form, said = form_on(turned)
+            if median(likeness(form.prints, own.prints).nearest or (0,)) > SAME_NAME:
+                return form, said
+    return form_on(page.picture)
+
+
+def _form_on(
+    picture: Image, *, file: Path, contest: Contest, own: BallotForm, code: str, exact: bool
+) -> tuple[BallotForm, tuple[Problem, ...]]:
+    cells = cells_on(picture)
+    empty = [cell for cell in cells if not cell.printed]
+    try:
+        names = named(cells, texts_of(file, picture, cells), contest)
+    except NoBoxesError:
+        raise Problems([_unclear(file.name)]) from None
     in_order = _in_order(empty, len(contest.candidates), exact=exact)
     signs, said = (in_order, ()) if names is None else _by_names(names, contest, file.name)
     if signs is None:
-        found = say(
-            "在空白选票上没有找到{office}{count}名候选人的格子（空格有{empty}个）",
-            office=contest.office,
-            count=len(contest.candidates),
-            empty=len(empty),
-        )
+        figures = {"office": contest.office, "count": len(contest.candidates), "empty": len(empty)}
+        found = say("在空白选票上没有找到{office}{count}名候选人的格子（空格有{empty}个）", **figures)
         remedy = say("给出没有填写的选票，PDF 最好；每名候选人要有一个四边有线的空格")
         raise Problems([error("T831", file.name, found, remedy)])
-    boxes = {cell: str(at) for at, some in enumerate(signs, start=1) for cell in some}
-    last = max(cell.top for cell in boxes)
-    rest = [cell for cell in empty if cell.top > last - SAME and cell not in boxes]
-    boxes |= {cell: column for column, cell in _places(rest, signs[0][0], contest.writein_boxes, len(signs[0]))}
-    placed = tuple(replace(cell, box=boxes.get(cell, "")) for cell in cells)
-    form = with_words(BallotForm(contest.id, placed, next(iter(codes), "")), page.picture)
+    boxes = {str(at): some for at, some in enumerate(signs, start=1)}
+    whose = {names.names[some[0]]: box for box, some in boxes.items()} if names else {}
+    placed = with_names(BallotForm(contest.id, _placed(cells, boxes, whose)))
+    name = next((cell for cell, box in placed.names.items() if box == "1"), None)
+    if name is None or (names is None and _has_more_boxes(name, signs, empty)):
+        raise Problems([_unclear(file.name)])
+    rest = [cell for cell in placed.cells if not (cell.printed or cell.box)]
+    places = other_places(rest, name, signs)
+    for at, (written, *marked) in enumerate(places[: contest.writein_boxes], start=1):
+        boxes |= {f"{WRITE_IN}{at}": (written,), f"{WRITE_IN}{at}{SIGN}": (*marked,)}
+    form = with_words(BallotForm(contest.id, _placed(cells, boxes, whose), code), picture)
     said += _unread_names(form, own, contest, file.name) if names is None else ()
-    printed = {column for column, _ in _places(rest, signs[0][0], len(rest), len(signs[0])) if SIGN not in column}
-    return form, (*said, *_other_seats(file, contest), *_more_places(len(printed), contest, file.name))
+    said += (*_other_seats(file, contest),)
+    return form, (*said, *_other_places(len(places), contest, file.name, spare=has_room(rest, name, signs)))
 
 
-def _more_places(printed: int, contest: Contest, shown: str) -> Iterator[Problem]:
+def _placed(
+    cells: Sequence[FormCell], boxes: Mapping[str, Sequence[FormCell]], whose: Mapping[FormCell, str]
+) -> tuple[FormCell, ...]:
+    """Return the cells, each told of which column it is a box and for which answer, or whose name it holds."""
+    told = {cell: replace(cell, box=box, answer=at) for box, some in boxes.items() for at, cell in enumerate(some)}
+    return tuple(told.get(cell) or replace(cell, name_of=whose.get(cell, "")) for cell in cells)
+
+
+def _unclear(shown: str) -> Problem:
+    remedy = say("给出带文字的 PDF，画符号的一栏要写着“符号”，或“赞成”“不赞成”；还是不行的，照票录入")
+    return error("T831", shown, say("看不出每名候选人的符号画在哪一格"), remedy)
+
+
+def _has_more_boxes(name: FormCell, signs: Sequence[Sequence[FormCell]], empty: Sequence[FormCell]) -> bool:
+    """Whether behind everybody's one box stands one more, or two where rows for other people may follow: a picture
+    does not tell what they are for."""
+    side = next(side for side in range(len(SIDES)) if touches(name, signs[0][0], side))
+    behind = [some[-1] for some in signs]
+    for _ in range(2 if side < 2 and len(behind) > 1 else 1):
+        behind = [one for cell in behind for one in empty if touches(cell, one, side) and is_alike(cell, one)]
+    return len(signs[0]) == 1 and len(behind) == len(signs)
+
+
+def _other_places(printed: int, contest: Contest, shown: str, *, spare: bool) -> Iterator[Problem]:
+    """Warn of more places than the settings have, and of fewer where `spare` cells may be the others."""
+    figures = {"printed": printed, "boxes": contest.writein_boxes}
     if printed > contest.writein_boxes:
-        found = say(
-            "空白选票上像是有{printed}个另选他人栏，只读设置里的{boxes}个", printed=printed, boxes=contest.writein_boxes
-        )
+        found = say("空白选票上像是有{printed}个另选他人栏，只读设置里的{boxes}个", **figures)
         remedy = say("都是另选他人栏的，写 writein_boxes = {printed}，用 --replace 再读", printed=printed)
         yield warning("T831", shown, found, remedy)
+    elif spare and printed < contest.writein_boxes:
+        found = say("空白选票上只找到{printed}个另选他人栏，设置里是{boxes}个；写在别处的姓名可能读不到", **figures)
+        yield warning("T831", shown, found, say("把另选了他人的票拣出来，对照录入表补上"))
 
 
 def _other_seats(file: Path, contest: Contest) -> Iterator[Problem]:
@@ -98,14 +150,14 @@ def _unread_names(form: BallotForm, own: BallotForm, contest: Contest, shown: st
         remedy = say('给出带文字的 PDF；或把名单排成票上的次序，写 ballot_order = "given"')
         raise Problems([error("T831", shown, found, remedy)])
     found = say("空白选票上的姓名读不出来。空格从左到右、一行一行，依次算作：{names}", names=order)
-    remedy = say("对照选票核对这个次序；不一样的，给出带文字的 PDF，或改正名单，用 --replace 再读")
+    remedy = say("对照选票核对这个次序，空白选票要是正放的；不一样的，给出带文字的 PDF，或改正名单，用 --replace 再读")
     return () if min(alike.own, default=0) > SAME_NAME else (warning("T831", shown, found, remedy),)
 
 
 def _in_order(empty: Sequence[FormCell], count: int, *, exact: bool) -> list[tuple[FormCell, ...]] | None:
     """Return the boxes of so many candidates, or None: as many alike, or three for each in a row."""
     for first in empty:
-        alike = [cell for cell in empty[empty.index(first) :] if _alike(first, cell)]
+        alike = [cell for cell in empty[empty.index(first) :] if is_alike(first, cell)]
         each = 3 if len(alike) >= 3 * count and _threes(alike[: 3 * count]) else 1
         if len(alike) >= each * count:
             signs, others = alike[: each * count], alike[each * count :]
@@ -115,43 +167,9 @@ def _in_order(empty: Sequence[FormCell], count: int, *, exact: bool) -> list[tup
     return None
 
 
-def _alike(one: FormCell, other: FormCell) -> bool:
-    wide, high = one.right - one.left, one.bottom - one.top
-    return (
-        abs((other.right - other.left) / wide - 1) < _ALIKE and abs((other.bottom - other.top) / high - 1) < 2 * _ALIKE
-    )
-
-
 def _threes(cells: Sequence[FormCell]) -> bool:
     """Whether cells stand three to a row."""
     rows = [cells[at : at + 3] for at in range(0, len(cells), 3)]
     return all(abs(row[0].top - row[-1].top) < SAME for row in rows) and all(
         abs(row[0].left - rows[0][0].left) < SAME for row in rows
     )
-
-
-def _places(rest: Sequence[FormCell], sign: FormCell, count: int, each: int) -> list[tuple[str, FormCell]]:
-    """Return the places for other people: a box like a candidate's, the empty one below or beside it for the name."""
-    found: list[tuple[str, FormCell]] = []
-    used: list[FormCell] = []
-    for cell in rest:
-        if len(used) // (each + 1) >= count:
-            break
-        if cell in used or not _alike(sign, cell):
-            continue
-        signs = [other for other in rest if abs(other.top - cell.top) < SAME and other.left >= cell.left][:each]
-        beside = [
-            other
-            for other in rest
-            if other not in used
-            and other not in signs
-            and (
-                (abs(other.left - cell.left) < SAME and abs(other.top - cell.bottom) < SAME and each == 1)
-                or (abs(other.top - cell.top) < SAME and abs(other.right - cell.left) < SAME)
-            )
-        ]
-        if beside and len(signs) == each:
-            column = f"{WRITE_IN}{len(used) // (each + 1) + 1}"
-            found += [(column, beside[0]), *((column + SIGN, one) for one in signs)]
-            used += [beside[0], *signs]
-    return found

@@ -5,7 +5,9 @@ An office's own ballot may have the names in another order than the list, in two
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+import re
+from collections.abc import Container, Iterator, Mapping, Sequence
+from dataclasses import field
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -23,16 +25,26 @@ if TYPE_CHECKING:
 Texts = Mapping[FormCell, str]
 _SEATS = regex(r"应选\D{0,6}?(\d{1,3})[名人]")
 _HEADING = regex("另选|其他|候选|姓名|符号|序号|赞成|同意|反对|弃权|备注|意见|说明")
-_AGAINST = frozenset({"不赞成", "不同意", "反对"})
+# What the heading of an empty cell says is drawn there: any sign, or one answer.
+_SIGN, _ANSWERS = (
+    "符号|[画划]票|意见|(?<!不)(赞成|同意).*(不赞成|不同意|反对)",
+    ("^(赞成|同意)", "不赞成|不同意|反对", "弃权"),
+)
 
 
 @frozen
 class Named:
     """The `boxes` of the candidates whose names were found, by place in the list, and those of `strangers`, by what is
-    printed beside them. Three boxes of one person stand under 赞成, 不赞成 and 弃权."""
+    printed beside them. Several boxes of one person stand for 赞成, 不赞成 and 弃权, in this order. `names` has for
+    each first box the cell of its name."""
 
     boxes: Mapping[int, tuple[FormCell, ...]]
     strangers: Mapping[str, tuple[FormCell, ...]]
+    names: Mapping[FormCell, FormCell] = field(default_factory=dict)
+
+
+class NoBoxesError(Exception):
+    """The names can be read, and no side of them has boxes that all are to mark alike."""
 
 
 def texts_of(file: Path, picture: Image, cells: Sequence[FormCell]) -> Texts:
@@ -64,24 +76,33 @@ def seats_printed(file: Path) -> list[int]:
 
 
 def named(cells: Sequence[FormCell], texts: Texts, contest: Contest) -> Named | None:
-    """Return the boxes beside the names; None where there is no text, a name stands twice, or no one side has them."""
-    keys, empty = keys_of(contest.candidates), [cell for cell in cells if not cell.printed]
+    """Return the boxes beside the names; None where there is no text, a name stands twice, or two sides have them.
+
+    Raises `NoBoxesError` where none has.
+    """
+    keys = keys_of(contest.candidates)
     names = {cell: at for cell, text in texts.items() if (at := _person(text, keys)) is not None}
     if not names:
         return Named({}, {}) if 2 * sum(map(has_chinese, texts.values())) > len(texts) else None
-    sides = [side for side in range(len(SIDES)) if all(_beside(cell, empty, side) for cell in names)]
-    first = next(iter(names))
-    sides = [side for side in sides if "符号" in _heading(_beside(first, empty, side), side, texts)] or sides
-    if len(sides) != 1 or len({*names.values()}) < len(names):
+    ranks = {}
+    for side in range(len(SIDES)):
+        boxes = {cell: _boxes(_beside(cell, cells, names, side), side, texts) for cell in names}
+        if len({*map(len, boxes.values())}) == 1 and all(boxes.values()):
+            first, (box, *_) = next(iter(boxes.items()))
+            ranks[side] = (_is_headed(box, side, texts), touches(first, box, side))
+    if not ranks:
+        raise NoBoxesError
+    side, *others = (side for side, rank in ranks.items() if rank == max(ranks.values()))
+    if others or len({*names.values()}) < len(names):
         return None
-    side = sides[0]
-    each = 3 if _is_threefold(_beside(first, empty, side), side, texts) else 1
-    boxes = {at: _beside(cell, empty, side)[:each] for cell, at in names.items()}
-    if any(len(found) < each for found in boxes.values()) or (each == 1 and {*texts.values()} & _AGAINST):
-        return None
-    others = (cell for cell in texts if cell not in names and _in_line(cell, names, side))
-    people = (cell for cell in others if has_chinese(texts[cell]) and not _HEADING.search(texts[cell]))
-    return Named(boxes, {texts[cell]: found[:each] for cell in people if (found := _beside(cell, empty, side))})
+    in_line = (cell for cell in texts if cell not in names and _in_line(cell, names, side))
+    people = (*names, *(cell for cell in in_line if has_chinese(texts[cell]) and not _HEADING.search(texts[cell])))
+    boxes = {cell: found for cell in people if (found := _boxes(_beside(cell, cells, people, side), side, texts))}
+    return Named(
+        {at: boxes[cell] for cell, at in names.items() if cell in boxes},
+        {texts[cell]: found for cell, found in boxes.items() if cell not in names},
+        {found[0]: cell for cell, found in boxes.items()},
+    )
 
 
 def _person(text: str, keys: Mapping[str, int]) -> int | None:
@@ -91,20 +112,34 @@ def _person(text: str, keys: Mapping[str, int]) -> int | None:
     return before[0] if found is None and len(before) == 1 else found
 
 
-def _beside(cell: FormCell, empty: Sequence[FormCell], side: int) -> tuple[FormCell, ...]:
-    """Return the empty cells that follow one another on one side of a cell."""
-    box = next((one for one in empty if touches(cell, one, side)), None)
-    return () if box is None else (box, *_beside(box, [one for one in empty if one != box], side))
+def _beside(cell: FormCell, cells: Sequence[FormCell], names: Container[FormCell], side: int) -> Iterator[FormCell]:
+    """Yield the cells that follow one another on one side of a name, up to the next name."""
+    for _ in cells:
+        if (further := next((one for one in cells if touches(cell, one, side)), None)) is None or further in names:
+            return
+        yield (cell := further)
 
 
-def _heading(boxes: Sequence[FormCell], side: int, texts: Texts) -> str:
-    """Return the words at the beginning of the first box's row, or of its column where names stand beside boxes."""
+def _boxes(beside: Iterator[FormCell], side: int, texts: Texts) -> tuple[FormCell, ...]:
+    """Return those that are marked, by their headings; without any, the one next to the name."""
+    line = [*beside]
+    headings = {cell: _heading(cell, side, texts) for cell in line if not cell.printed}
+    signs, approve, oppose, abstain = (
+        next(((cell,) for cell, text in headings.items() if re.search(kind, text)), ()) for kind in (_SIGN, *_ANSWERS)
+    )
+    if signs or oppose:
+        return signs or (approve and (*approve, *oppose, *abstain))
+    return approve or tuple(cell for cell in line[:1] if cell in headings and "备注" not in headings[cell])
+
+
+def _heading(box: FormCell, side: int, texts: Texts) -> str:
+    """Return the words at the beginning of a box's row, or of its column where names stand beside boxes."""
     edge = "top" if side < 2 else "left"
-    return next((text for one, text in texts.items() if abs(getattr(one, edge) - getattr(boxes[0], edge)) < SAME), "")
+    return next((text for one, text in texts.items() if abs(getattr(one, edge) - getattr(box, edge)) < SAME), "")
 
 
-def _is_threefold(boxes: Sequence[FormCell], side: int, texts: Texts) -> bool:
-    return len(boxes) >= 3 and any(word in _heading(boxes[1:], side, texts) for word in _AGAINST)
+def _is_headed(box: FormCell, side: int, texts: Texts) -> bool:
+    return any(re.search(kind, _heading(box, side, texts)) for kind in (_SIGN, *_ANSWERS))
 
 
 def _in_line(cell: FormCell, names: Mapping[FormCell, int], side: int) -> bool:

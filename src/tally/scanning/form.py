@@ -37,6 +37,7 @@ class FormCell:
     box: str = ""
     printed: bool = False
     name_of: str = ""
+    answer: int = 0  # where several boxes of one column stand in another order
 
 
 # Where a box may stand, seen from its name: how far their edges are apart if it does.
@@ -86,7 +87,7 @@ class BallotForm:
     def boxes(self) -> dict[str, tuple[FormCell, ...]]:
         """The cells that people write into, by their column."""
         found: dict[str, tuple[FormCell, ...]] = {}
-        for cell in self.cells:
+        for cell in sorted(self.cells, key=lambda cell: cell.answer):
             if cell.box:
                 found[cell.box] = (*found.get(cell.box, ()), cell)
         return found
@@ -115,7 +116,7 @@ def with_names(form: BallotForm) -> BallotForm:
     """Return a form that knows where its names stand: on that side of the boxes where every box has words."""
     printed = [cell for cell in form.cells if cell.printed]
     boxes = [cells[0] for box, cells in form.boxes.items() if box.isdecimal()]
-    for side in range(len(SIDES)):
+    for side in range(len(SIDES)) if not form.names else ():
         found = {name: box.box for box in boxes for name in printed if touches(name, box, side)}
         if len(found) == len(boxes):
             return replace(form, cells=tuple(replace(cell, name_of=found.get(cell, "")) for cell in form.cells))

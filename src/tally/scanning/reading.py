@@ -101,7 +101,7 @@ def _ballot(at: PageAt, page: Page, ballot: Recognised, *, accept_bw: bool) -> P
     }
     signs: dict[str, str] = {}
     groups: dict[str, list[tuple[FormCell, Mark]]] = {}
-    for cell, mark in marks:
+    for cell, mark in sorted(marks, key=lambda one: one[0].answer):
         groups.setdefault(cell.box, []).append((cell, mark))
     for column, boxes in groups.items():
         if _named(boxes[0][0]):
@@ -131,7 +131,7 @@ def _named(cell: FormCell) -> bool:
 
 
 def _by_column(found: Sequence[str], form: BallotForm) -> str:
-    """Return the sign of three boxes: one alone is marked, with the sign that belongs there."""
+    """Return the sign of several boxes: one alone is marked, with the sign that belongs there."""
     marked = [at for at, sign in enumerate(found) if sign]
     if not marked:
         return ""

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -13,13 +13,15 @@ from tally.scanning.form import BallotForm, FormCell
 from tally.scanning.marks import Mark, marks_of
 from tally.scanning.name_prints import OTHER_NAME, Likeness, likeness, name_prints
 from tally.scanning.pages import Page, PageAt, UnreadableError, load
-from tally.scanning.registration import Registration, best_of
+from tally.scanning.registration import Registration, best_of, turned_round
 from tally.scanning.sheet import FlatSheet, flatten
 from tally.scanning.table_cells import LOOKS, brightness, find_cells
 from tally.scanning.words import names_agree
 
 if TYPE_CHECKING:
     from PIL.Image import Image
+
+    from tally.scanning.registration import Array
 
 _INK = 0.0004  # of a page: less than this is a blank back
 _TWO_SHEETS = 100_000  # square millimetres: two of A4, without their margins
@@ -119,15 +121,20 @@ def _ways(picture: Image, forms: Sequence[BallotForm]) -> Iterator[tuple[Registr
     A look may take a fold for a line of the table, and miss what lies beyond it: where boxes are lower than they were
     printed, the other looks come first.
     """
-    printed = {form.contest: form.cells for form in forms}
+    printed = {form.contest: form for form in forms}
     last = []
-    for laid in filter(None, (best_of(find_cells(picture, *look), forms) for look in LOOKS)):
-        cells = zip(laid[0].form.cells, printed[laid[0].form.contest], strict=True)
+    for laid in filter(None, (way for look in LOOKS for way in _either_way_up(find_cells(picture, *look), printed))):
+        cells = zip(laid[0].form.cells, printed[laid[0].form.contest].cells, strict=True)
         if any(seen.box and seen.bottom - seen.top < _LOWER * (cell.bottom - cell.top) for seen, cell in cells):
             last.append(laid)
         else:
             yield laid
     yield from last
+
+
+def _either_way_up(cells: Array, forms: Mapping[str, BallotForm]) -> Iterator[tuple[Registration, ...]]:
+    yield (laid := best_of(cells, forms.values()))
+    yield tuple(filter(None, (turned_round(cells, one, forms[one.form.contest]) for one in laid)))
 
 
 def _codes(picture: Image) -> list[str]:

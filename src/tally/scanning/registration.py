@@ -59,9 +59,18 @@ class Registration:
 
 
 def register(cells: Array, form: BallotForm) -> Registration | None:
-    """Return how a form lies on a page whose cells were found, None where it does not."""
+    """Return how a form lies on an upright page whose cells were found, None where it does not."""
+    laid = _best(cells, form, _tries(cells, _corners(form)))
+    return laid if laid is None or laid.to_page[0, 0] > 0 else turned_round(cells, laid, form) or laid
 
-    return _best(cells, form, _tries(cells, _corners(form)))
+
+def turned_round(cells: Array, laid: Registration, form: BallotForm) -> Registration | None:
+    """Return how a form lies the other way up, where its lines fit as well: a table of equal cells has no top."""
+    import numpy as np
+
+    right, bottom = _corners(laid.form).max(axis=(0, 1))
+    other = _settled(cells, form, laid.to_page @ np.array([[-1, 0, right], [0, -1, bottom], [0, 0, 1]]))
+    return other if other is not None and other.share >= _PLENTY * laid.share else None
 
 
 def _best(cells: Array, form: BallotForm, tries: Sequence[tuple[float, Array]]) -> Registration | None:

@@ -193,6 +193,46 @@ def test_one_stray_sheet_does_not_take_along_those_without_a_code(town: Path) ->
     assert (run.json["ballots"]["committee"], run.json["aside"]) == (2, 1)
 
 
+def test_a_ruling_of_the_desk_closes_a_box_however_ballots_are_numbered(town: Path) -> None:
+    edit_settings(town, ("[[contest]]", '[input]\nnumbering = "per-file"\n[[contest]]'))
+    first, *others = sheets(town, [1, 2, 3, 4])
+    scan(town, "a.pdf", [first.point(lambda value: 255 * (value > 128)).convert("1"), *others], "--accept-bw")
+    (town / "rulings.toml").write_text(VOIDED, encoding="utf-8")
+    assert "无效票1张" in tally("count", WORKBOOK, cwd=town).out
+
+
+def test_rulings_on_other_ballots_that_go_away_with_a_scan_are_said(town: Path) -> None:
+    page = sheets(town, [1])[0].point(lambda value: 255 * (value > 128)).convert("1")
+    scan(town, "a.pdf", [page], "--accept-bw")
+    (town / "rulings.toml").write_text(VOIDED + VOIDED.replace("=1", "=7"), encoding="utf-8")
+    (said,) = scan(town, "a.pdf", [page], "--accept-bw", "--replace").json["problems"]
+    assert said["found"] == "对党委委员7号票的裁定，也随上次的扫描移走了"
+
+
+def test_what_outlasts_more_pages_and_what_ends_them(town: Path) -> None:
+    """The cover's signatures stay, a file's name is no remark, a respelt name is said, and a seal is the end."""
+    scan(town, "a.pdf", sheets(town, [1, 2, 3]))
+    with edited(town) as book:
+        (cell,) = (cell for row in book["封面"].iter_rows() for cell in row if cell.value == "监票人：")
+        cell.value = "监票人：孙惊蛰"
+        book["党委委员"]["C1"] = "王晓满"
+    (said,) = scan(town, "重复进纸.pdf", sheets(town, [4]), "--add").json["problems"]
+    assert said["found"] == "“王晓满”不是现在的表头"
+    with edited(town) as book:
+        book["党委委员"]["C1"] = FOUR[0]
+    tally("scan", "重复进纸.pdf", "--add", cwd=town)
+    assert openpyxl.load_workbook(town / WORKBOOK)["封面"][cell.coordinate].value == "监票人：孙惊蛰"
+    assert [tally(*command, cwd=town).status for command in (("count", WORKBOOK), ("seal",))] == [0, 0]
+    assert tally("scan", "a.pdf", "--replace", "--json", cwd=town).codes == {"T634"}
+
+
+def test_the_scans_of_the_vote_before(town: Path) -> None:
+    scan(town, "a.pdf", [page for seed in range(4) for page in sheets(town, [seed], "1234"[seed])])
+    assert [tally(*command, cwd=town).status for command in (("count", WORKBOOK), ("next",))] == [3, 0]
+    run = tally("scan", town / "a.pdf", "--election", town / "next/further", "--json", cwd=town / "next/further")
+    assert "T833" in codes(run)
+
+
 def test_workbooks_of_one_name_in_two_folders(town: Path) -> None:
     edit_settings(town, ("[[contest]]", '[input]\nnumbering = "per-file"\n[[contest]]'))
     for box, seeds in (("一箱", [1, 1]), ("二箱", [2, 3])):

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from itertools import chain, count
@@ -16,9 +16,11 @@ from tally.ballots.rulings.rulings_file import FILE, open_lines, read_rulings
 from tally.ballots.rulings.rulings_file import SHEET as RULINGS
 from tally.counting.twice.scanned_twice import of_workbook
 from tally.documents.entries.ballot_sheets import sheet_title
+from tally.documents.entries.entry_cover import SIGNATURES
 from tally.domain.election import Contest, Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error, refuse, warning
+from tally.domain.text_width import quoted
 from tally.records.vote_chain import seen_from
 from tally.scanning.pages import PageAt, in_order
 from tally.scanning.pictures import other_scans, pictures_beside, read_pictures
@@ -47,7 +49,8 @@ def read_earlier(election: Election, path: Path) -> Sheets:
     pages = tuple(
         (*line, *[""] * columns)[:columns] for line in tables.get(SCANNED_PAGES, ())[1:] if any(line[:columns])
     )
-    return Sheets(rows, rulings, pages)
+    signed = tuple(text for line in tables.get(COVER, ()) for text in line if text.startswith(SIGNATURES))
+    return Sheets(rows, rulings, pages, signed)
 
 
 def _would_be_lost(election: Election, sheets: Mapping[str, Table]) -> Iterator[Problem]:
@@ -60,6 +63,9 @@ def _would_be_lost(election: Election, sheets: Mapping[str, Table]) -> Iterator[
         cells |= {(row, 0) for row in sheet.hidden_rows}
         if name in own and sheet.rows:
             known = {at for at, text in enumerate(sheet.rows[0]) if text.strip() in (*own[name], *NEVER_READ)}
+            if any(heading not in map(str.strip, sheet.rows[0]) for heading in own[name]):
+                yield from _other_headings(sheet, known)
+                known |= {at for at, text in enumerate(sheet.rows[0]) if text}
             rows = ((number, row) for number, row in enumerate(sheet.rows) if number and row)
             cells |= {(number, at) for number, row in rows for at, text in enumerate(row) if text and at not in known}
         if name in (RULINGS, SCANNED_PAGES):
@@ -67,6 +73,13 @@ def _would_be_lost(election: Election, sheets: Mapping[str, Table]) -> Iterator[
         if name not in (*own, RULINGS, COVER, SCANNED_PAGES) and any(map(any, sheet.rows)):
             cells = {(0, 0)}
         yield from (error("T832", sheet.place(*at), found, remedy) for at in sorted(cells))
+
+
+def _other_headings(sheet: Table, known: Collection[int]) -> Iterator[Problem]:
+    remedy = say("名单里改正了姓名的，表头也改成一样；换了人的，用 --replace 再读")
+    for at, text in enumerate(sheet.rows[0]):
+        if text and at not in known:
+            yield error("T832", sheet.place(0, at), say("“{text}”不是现在的表头", text=quoted(text)), remedy)
 
 
 def _written_beside(sheet: Table, columns: int) -> set[tuple[int, int]]:
@@ -77,22 +90,29 @@ def _written_beside(sheet: Table, columns: int) -> set[tuple[int, int]]:
     return cells | {(number, 0) for number in strange if sheet.sheet.strip() == SCANNED_PAGES}
 
 
-def rulings_kept(election: Election) -> Iterator[Problem]:
-    """Warn of rulings that stay where ballots are numbered anew (T832): they may be meant for other files."""
-    if numbers := [*dict.fromkeys(ruling.ballot for ruling in read_rulings(election).rulings)]:
-        found = say("票号已经重编，这里却还有对票号{numbers}的裁定，可能落到别的票上", numbers=in_short(numbers))
-        yield warning("T832", FILE, found, say("是对上次扫描的票作的，照“页”表找到那几张票，改成现在的票号"))
+def other_rulings(election: Election, workbook: Path, *, moved: bool) -> Iterator[Problem]:
+    """Warn of rulings that answer no box of a scan that is replaced (T832). They may be of its ballots, which are
+    numbered anew, or of other files, and rulings.toml is `moved` or stays as a whole."""
+    boxes = {(line.contest, line.ballot) for line in open_lines(election, _rulings_in(workbook), ())}
+    others = (one for one in read_rulings(election).rulings if (one.contest, one.ballot) not in boxes)
+    if numbers := [*dict.fromkeys(f"{election.contest(one.contest).office}{one.ballot}" for one in others)]:
+        if moved:
+            found = say("对{numbers}号票的裁定，也随上次的扫描移走了", numbers=in_short(numbers))
+        else:
+            found = say("票号已经重编，对{numbers}号票的裁定却还在，可能落到别的票上", numbers=in_short(numbers))
+        yield warning("T832", FILE, found, say("还要的裁定都要在 rulings.toml 里；扫描的票，照“页”表写现在的票号"))
+
+
+def _rulings_in(path: Path) -> list[Table]:
+    with suppress(Problems):
+        workbook = open_workbook(path, path.name)
+        return [workbook.table(name) for name in workbook.sheet_names if name == RULINGS]
+    return []
 
 
 def decided_elsewhere(election: Election, path: Path) -> int:
     """Return how many open boxes of a scan's workbook were decided in rulings.toml, as the desk does it."""
-    if not (election.folder / FILE).exists():
-        return 0
-    try:
-        workbook = open_workbook(path, path.name)
-        sheets = [workbook.table(name) for name in workbook.sheet_names if name == RULINGS]
-    except Problems:
-        return 0
+    sheets = _rulings_in(path) if (election.folder / FILE).exists() else []
     return len(open_lines(election, sheets, ())) - len(open_lines(election, sheets, read_rulings(election).rulings))
 
 
@@ -150,14 +170,16 @@ def of_other_scans(election: Election, workbook: Path, pages: Sequence[PageAt]) 
     """Return the ballots in the workbooks of other scans, with which some `pages` are to be compared. Where one has
     read their very file, that is said once (T833)."""
     ballots, said, digests = list[PageRead](), list[Problem](), {page.digest for page in pages}
-    for book in other_scans(workbook, election.folder):
+    for book in other_scans(workbook, election):
         shown, again = seen_from(book, election.folder), set[str]()
         with suppress(Problems):
             lines = open_workbook(book, shown).table(SCANNED_PAGES).rows
             again = {line[0] for line in lines if not digests.isdisjoint(line)}
         if again:
             found = say("{files} 在这一份里已经读过", files=in_short(sorted(again)))
-            said.append(warning("T833", shown, found, say("两份只计一份；再读一遍是为了核对的，用 tally reconcile")))
+            said.append(
+                warning("T833", shown, found, say("同一批票只计一次；再读一遍是为了核对的，用 tally reconcile"))
+            )
         ballots += (
             read for read in traced(read_pictures(pictures_beside(book)), shown) if str(read.page.file) not in again
         )

@@ -8,6 +8,7 @@ from collections.abc import Mapping
 from pathlib import Path
 
 from tally.ballots.ballot_file import SCANNED_PICTURES
+from tally.domain.election import Election
 from tally.records.store import SCANS
 from tally.sheets.zip_entry import zip_entry
 
@@ -19,9 +20,12 @@ def pictures_beside(workbook: Path) -> Path:
     return workbook.with_name(FILE if workbook.name == WORKBOOK else f"{workbook.stem}.{FILE}")
 
 
-def other_scans(workbook: Path, folder: Path) -> list[Path]:
-    """Return the workbooks of the other scans that lie beside one, or in an election's own place for them."""
-    books = {book.resolve() for home in (workbook.parent, folder / SCANS) for book in home.glob("*.xlsx")}
+def other_scans(workbook: Path, election: Election) -> list[Path]:
+    """Return the workbooks of the other scans beside one, in its election's own place for them, and in that of the
+    vote before: the ballots of both may be printed alike."""
+    before = ((election.folder / one.path).parent.parent for one in election.inputs if one.role == "previous")
+    homes = (workbook.parent, *(folder / SCANS for folder in (election.folder, *before)))
+    books = {book.resolve() for home in homes for book in home.glob("*.xlsx")}
     return sorted(book for book in books - {workbook.resolve()} if pictures_beside(book).is_file())
 
 

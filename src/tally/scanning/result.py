@@ -15,16 +15,17 @@ from tally.domain.election import Election
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, Translate, say
 from tally.domain.problem import Problem, Problems, error, errors_among
-from tally.records.atomic import write_together
+from tally.records.atomic import refuse_sealed, write_together
 from tally.records.opening import opening_record
 from tally.records.store import REPLACED, SCANS
+from tally.records.vote_chain import OUT
 from tally.scanning.blank import blank_form
 from tally.scanning.earlier import (
     decided_elsewhere,
     new_pages,
     of_other_scans,
+    other_rulings,
     read_earlier,
-    rulings_kept,
     traced,
     traces_of,
 )
@@ -143,10 +144,12 @@ def scan(
 ) -> ScanResult:
     """Read the pages and write the workbook, whatever was set aside; nothing where no page could be read.
 
-    Raises `Problems`: T832 there is a workbook already, and those of `find_pages` where they leave no page, of
-    `--blank` and of the earlier workbook.
+    Raises `Problems`: T832 there is a workbook already, T634 the election is sealed, and those of `find_pages`
+    where they leave no page, of `--blank` and of the earlier workbook.
     """
     path = out or election.folder / SCANS / WORKBOOK
+    if path.resolve().is_relative_to(election.folder.resolve()):
+        refuse_sealed(election.folder / OUT)
     earlier = _earlier(election, path, add=add, replace=replace)
     forms, of_blanks = _forms(election, blanks)
     pages, problems = find_pages(scans)
@@ -166,12 +169,14 @@ def scan(
     )
     sheets = sheets_of(election, stack, earlier)
     before = _kept_apart(election, path) if replace else {}
-    said = (*of_blanks, *problems, *known, *read_before, *remarks_on(election, stack, earlier, translate))
-    said += (*rulings_kept(election),) if before and election.folder / RULINGS not in before else ()
+    said = [*of_blanks, *problems, *known, *read_before, *remarks_on(election, stack, earlier, translate)]
+    said += other_rulings(election, path, moved=election.folder / RULINGS in before) if before else ()
     if len(stack.of(PageKind.ASIDE)) < len(stack.pages):
         kept |= pictures_of(election, stack) | traces_of(stack.of(PageKind.BALLOT))
         write_together({**before, path: scan_workbook(election, sheets, kept), pictures_beside(path): packed(kept)})
-    return ScanResult(election, stack, sheets, said, path, next(iter(before), None), decided_elsewhere(election, path))
+    return ScanResult(
+        election, stack, sheets, (*said,), path, next(iter(before), None), decided_elsewhere(election, path)
+    )
 
 
 def _cast(pages: Sequence[PageAt], scans: Sequence[str], blanks: Sequence[str]) -> list[PageAt]:

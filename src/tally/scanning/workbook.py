@@ -7,20 +7,22 @@ from __future__ import annotations
 
 import io
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import field
+from dataclasses import field, replace
 from typing import TYPE_CHECKING, Any
 
 from tally.ballots.ballot_columns import NUMBER_HEADING, REMARK_HEADING, VOID_HEADING
 from tally.ballots.ballot_file import SCANNED_PAGES
-from tally.ballots.headings import SIGN, WRITE_IN
+from tally.ballots.headings import COVER, SIGN, WRITE_IN
 from tally.ballots.remarks import BLANK_BALLOT
 from tally.ballots.rulings.rulings_file import PICTURE, UNSURE
 from tally.ballots.rulings.rulings_file import SHEET as RULINGS
 from tally.counting.twice.scanned_twice import DIGEST, FILE, OFFICE, PAGE, SAME_STROKES
+from tally.documents.entries.entry_cover import SIGNATURES
 from tally.documents.entries.entry_workbook import open_entry
 from tally.documents.workbooks import fit, keep_text, workbook_bytes
 from tally.domain.election import Contest, Election
 from tally.domain.frozen import frozen
+from tally.domain.regex import regex
 from tally.scanning.pictures import box_name, page_name
 from tally.scanning.reading import UNCLEAR, PageKind
 from tally.scanning.stack import Ballot, Stack
@@ -34,6 +36,7 @@ RULED_BY = "监票人"
 WRITTEN_ON = "格子以外有笔迹，看图认定"
 PAGE_HEADINGS = (FILE, PAGE, OFFICE, NUMBER_HEADING, "情况", "怎么办", SAME_STROKES, DIGEST, PICTURE)
 _BOX_HIGH, _PAGE_HIGH, _WIDE = 62, 150, 160  # points a picture is high in its row, and pixels wide at most
+_OF_A_BALLOT = regex("[重废效不未错票选]")  # in a file's name; under 备注 it would be taken for a remark on the ballot
 _PICTURE_WIDTH = 24
 Lines = tuple[tuple[str, ...], ...]
 
@@ -45,6 +48,7 @@ class Sheets:
     rows: Mapping[str, Lines] = field(default_factory=dict)
     rulings: Lines = ()
     pages: Lines = ()
+    signed: tuple[str, ...] = ()  # on the cover
 
     def ballots(self, contest: Contest) -> Lines:
         """Return a contest's rows that have more than a 票号."""
@@ -77,7 +81,7 @@ def sheets_of(election: Election, stack: Stack, earlier: Sheets) -> Sheets:
         rows[contest.id] = (*before, *(_row(contest, ballot) for ballot in ballots))
         rulings += [line for ballot in ballots for line in _doubts(contest, ballot)]
     pages = {line[:2]: line for line in (*earlier.pages, *_pages(election, stack))}  # one line, also if tried again
-    return Sheets(rows, tuple(rulings), tuple(pages.values()))
+    return Sheets(rows, tuple(rulings), tuple(pages.values()), earlier.signed)
 
 
 def _columns(contest: Contest) -> dict[str, str]:
@@ -88,7 +92,8 @@ def _columns(contest: Contest) -> dict[str, str]:
 def _row(contest: Contest, ballot: Ballot) -> tuple[str, ...]:
     columns = _columns(contest)
     written = {columns.get(box, box): ILLEGIBLE if sign == UNCLEAR else sign for box, sign in ballot.read.signs.items()}
-    place = str(ballot.read.page.name)
+    page = ballot.read.page
+    place = str(replace(page, shown=f"…{page.file.suffix}").name if _OF_A_BALLOT.search(page.shown) else page.name)
     written[NUMBER_HEADING] = str(ballot.number)
     marked = any(sign for box, sign in ballot.read.signs.items() if box != WHOLE)
     written[REMARK_HEADING] = place if marked else f"{BLANK_BALLOT}；{place}"
@@ -135,6 +140,8 @@ def pictures_of(election: Election, stack: Stack) -> dict[str, bytes]:
 def scan_workbook(election: Election, sheets: Sheets, pictures: Mapping[str, bytes]) -> bytes:
     """Return the workbook's file, with each picture beside its line."""
     workbook = open_entry(election, sheets.rows)
+    for cell in (cell for row in workbook[COVER].iter_rows() for cell in row if cell.value in SIGNATURES):
+        cell.value = next((text for text in sheets.signed if text.startswith(str(cell.value))), cell.value)
     ids = {contest.office: contest.id for contest in election.contests}
     rulings = workbook[RULINGS]
     rulings.cell(1, 7, PICTURE).font = rulings["A1"].font.copy()

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from pathlib import Path
 from typing import Annotated
 
@@ -217,7 +218,9 @@ def open_lines(election: Election, sheets: Iterable[Table], rulings: Sequence[Ru
                     waiting.append(line)
     decided = {key for ruling in rulings for key in _keys(ruling)}
     void = {_keys(ruling)[0][:3] for ruling in rulings if ruling.read_as is ReadAs.VOID}
-    return [line for line in waiting if _keys(line)[0] not in decided and _keys(line)[0][:3] not in void]
+    # A ruling that names no file is of the one that has its 票号; where several have, the count refuses it.
+    places = ((line, [_keys(one)[0] for one in (line, replace(line, file=""))]) for line in waiting)
+    return [line for line, keys in places if not any(key in decided or key[:3] in void for key in keys)]
 
 
 def _is_open(row: Row) -> bool:

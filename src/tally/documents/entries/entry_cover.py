@@ -20,6 +20,8 @@ HEADINGS = ("选票类别", "应选", "候选人", "应到", "实到", "发出",
 _OFFICE = 20
 _TO_FILL = ("应到", "实到", "发出", "收回", "有效", "无效")
 
+SIGNATURES = ("录入人：", "复核人：", "监票人：")
+
 
 def add_cover(workbook: Workbook, election: Election, sheets: Sequence[tuple[Contest, str, str, int, int]]) -> None:
     """Add the cover. `sheets` are contest, sheet title, letter of 票号, first and last row of ballots."""
@@ -27,7 +29,7 @@ def add_cover(workbook: Workbook, election: Election, sheets: Sequence[tuple[Con
     rehearsal = "演练　" if election.mode == "rehearsal" else ""
     _write(sheet, 1, 1, f"{rehearsal}{election.title}　选票录入表")
     _write(sheet, 2, 1, f"{election.unit}　{election.date.isoformat()}")
-    for at, words in enumerate(("录入人：", "复核人：", "监票人：", "第　　份录入　共　　份"), start=0):
+    for at, words in enumerate((*SIGNATURES, "第　　份录入　共　　份"), start=0):
         _write(sheet, 4, 1 + 3 * at, words)
     head = 6
     for at, heading in enumerate(HEADINGS, start=1):

@@ -15,7 +15,7 @@ from tally.domain.election import Election
 from tally.domain.problem import Problems, place
 from tally.domain.regex import regex
 from tally.folder.roster import ROSTER
-from tally.folder.team import TEAM_SHEET
+from tally.folder.team import DEPUTIES_SHEET, TEAM_SHEET
 from tally.names.titles import is_likely_name
 from tally.sheets.table import Table
 from tally.sheets.workbook import open_workbook
@@ -31,7 +31,8 @@ _LEAVES = regex(
 _MAY_LEAVE = regex("淘汰|落选|被差|差额?[掉下]|调[离出]")  # or did so years ago
 OF_A_LIFE = regex("[上历往]一?届|曾|原单位|原岗")
 _STANDS_NO_MORE = (
-    "不再?(参选|参加选举|予?提名(?!为)|作为候选人)|退出(本次)?(候选|选举)|退选|撤回提名|取消(提名|候选人?资格)|另有任用"
+    "不再?(参选|参加选举|予?提名(?!为)|(作为|是)候选人)|(会前)?[换撤拿][掉下]|退出(本次)?(候选|选举)|退选|撤回提名"
+    "|取消(提名|候选人?资格)|另有任用"
 )
 _IN_A_CELL = regex(f"(本人|自愿|申请|已|因.{{1,8}}?，?)*(?P<words>{_STANDS_NO_MORE})")
 _A_VERDICT = regex("(?P<words>[不未](同意|通过|批准)|不合格)(，.*)?$")
@@ -58,6 +59,12 @@ def further_sheets(election: Election) -> list[Table]:
     """Return those that hold something and are no list of this vote, nor called after another of the day."""
     others = (table for table in sheets_of_lists(election) if place(table.file, table.sheet) not in election.lists)
     return [table for table in others if any(map(any, table.rows)) and not _OF_ANOTHER_VOTE.fullmatch(table.sheet)]
+
+
+def beside_the_roster(election: Election) -> list[Table]:
+    """Return the sheets of the roster's workbook that hold something and are none of its lists."""
+    tables = _tables(election, ROSTER, TEAM_SHEET)
+    return [one for one in tables if any(map(any, one.rows)) and one.sheet not in (TEAM_SHEET, DEPUTIES_SHEET)][1:]
 
 
 def said_to_leave(election: Election, people: Collection[str]) -> Iterator[tuple[str, str, tuple[str]]]:

@@ -19,6 +19,7 @@ from tally.folder.further_sheets import (
     COLUMNS,
     OF_A_LIFE,
     ROWS,
+    beside_the_roster,
     further_sheets,
     leaving,
     said_to_leave,
@@ -64,8 +65,8 @@ def set_apart(election: Election) -> Iterator[Apart]:
 
 
 def sheets_passed_over(election: Election) -> dict[str, list[str]]:
-    """Return by workbook the names of the `further_sheets`, but for those of which a warning speaks."""
-    tables, found = further_sheets(election), dict[str, list[str]]()
+    """Return by workbook the names of the sheets beside the lists, but for those of which a warning speaks."""
+    tables, found = [*further_sheets(election), *beside_the_roster(election)], dict[str, list[str]]()
     told = [f"{one.place} › " for one in set_apart(election) if one.gone] if tables else []
     for table in tables:
         of_ballots = any("票号" in row for row in table.rows[:ROWS])  # these have their own readers

@@ -33,3 +33,13 @@ def signed_in(grid: Grid) -> Iterator[tuple[int, int]]:
             came = len(people if "时间" in grid.text(head, at) else signed)  # a machine notes who comes in twice
             absent = sum(_ABSENT.fullmatch(fold(row[at])) is not None for row in rows)
             yield from [(came, absent if came + absent == len(rows) and not columns[1:] else 0)] if came else ()
+
+
+def not_on_leave(grid: Grid) -> Iterator[int]:
+    """Yield how many people a list has besides those whom a remark calls absent, where there are any."""
+    for head in grid.rows_with(lambda text: fold(text).endswith("姓名"), HEADER_WITHIN, digits=False)[:1]:
+        if "备注" in (headings := grid.row_texts(head)):
+            names = next(at for at, text in enumerate(headings) if fold(text).endswith("姓名"))
+            cells = zip(*(grid.column_texts(at, head + 1) for at in (names, headings.index("备注"))), strict=True)
+            absent = [len(remark) > 1 and bool(_ABSENT.match(remark)) for name, remark in cells if name]
+            yield from [absent.count(False)] if any(absent) else ()

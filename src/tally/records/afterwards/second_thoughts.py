@@ -21,6 +21,7 @@ from tally.counting.strangers import in_letters, nobodys, strangers, surnames_al
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, place, warning
+from tally.folder.roster import ROSTER
 from tally.folder.set_apart import gone_by_the_list
 from tally.names.normalise import name_key
 from tally.records.afterwards.said_when_made import said_when_made
@@ -33,7 +34,7 @@ from tally.records.beside.other_folders import other_folders
 from tally.records.beside.other_results import counted_for_another_end
 from tally.records.beside.saved_early import saved_early
 from tally.records.beside.superseded import superseded
-from tally.records.beside.unread_rules import later_settings, unread_rules
+from tally.records.beside.unread_rules import later_settings, noted_otherwise, unread_rules
 from tally.records.beside.unused_ballots import MOST_BALLOTS, MOST_FILES, other_ballots, piles_of
 from tally.records.beside.workbooks import MOST_BYTES
 from tally.records.beside.written_tables import corrected_in_tables
@@ -82,6 +83,8 @@ def second_thoughts(
         lines = {one.found.values.get("line") for one in unfinished} - {None}
         problems = [one for one in problems if one.found.values.get("note") not in lines] + unfinished
         problems += (*without_effect(election, record), *unread_rules(election), *later_settings(election, problems))
+        quoted = [one.found for one in problems]
+        problems += (one for one in noted_otherwise(election) if one.found not in quoted)
         problems += barred_elsewhere(election, record, (*election.remarks, *problems))
         elected = {name_key(name) for contest in record["contests"] for name in contest["outcome"]["elected"]}
         problems += (*margin_in_doubt(election, asked_about=elected), *held_before(record, election.folder))
@@ -138,9 +141,13 @@ def not_counted(
     known = (*told, *(file["path"] for file in record["inputs"]), *(one.place.partition(" › ")[0] for one in problems))
     notes = [*notes_beside(record, election.folder)] if "contests" in record else []
     quoted = {note.place for note in notes}
-    texts = unread_texts(election, known, cache(lambda: piles_of(record, election)))
+    texts = unread_texts(election, known, piles := cache(lambda: piles_of(record, election)))
     problems += (one for one in texts if one.code != "T889" or one.place not in quoted)
     problems += (one for one in notes if not _said_by_the_list(one, election))
+    if "contests" in record and (election.folder / ROSTER).exists():
+        from tally.records.beside.in_the_roster import in_the_roster
+
+        problems += in_the_roster(election, {str(one["ballot"]) for one in record.get("rulings", ())}, piles)
     problems += _sheets_passed_over(election, record) if any(one.code == "T879" for one in (*said, *problems)) else ()
     problems += said_when_made(election, record, said)
     named = {one.place.partition(" › ")[0] for one in said if one.code == "T877"}

@@ -9,7 +9,7 @@ import pytest
 from openpyxl import load_workbook
 from openpyxl.styles import Font, PatternFill
 
-from building import NAMES, TEN, a_whole_folder, a_workbook, edit_settings
+from building import NAMES, TEN, a_whole_folder, a_workbook, ballot_rows, edit_settings
 from running import Run, tally
 
 LIST = [("姓名",), *zip(NAMES)]
@@ -184,3 +184,38 @@ def test_a_note_is_not_lost_among_many_workbooks(tmp_path: Path) -> None:
 def test_a_remark_is_no_page_of_a_scan(remark: str, quoted: bool, tmp_path: Path) -> None:
     a_whole_folder(tmp_path, [[*TEN[0], "", "", "", remark], *TEN[1:]])
     assert (remark in count(tmp_path).account) == quoted
+
+
+@pytest.mark.parametrize(("note", "warned"), [("本人不愿参选", True), ("取消", True), ("主持工作", False)])
+def test_brackets_behind_a_post(note: str, warned: bool, tmp_path: Path) -> None:
+    rows = [("姓名", "单位及职务"), *((name, f"农办主任（{note}）" if name == "丙三" else "镇干部") for name in NAMES)]
+    a_workbook(a_whole_folder(tmp_path) / "candidates.xlsx", {"党委委员": rows})
+    assert ("T279" in tally("verify-margin", cwd=tmp_path).err) == warned
+
+
+def test_a_hand_count_among_the_remarks_on_candidates(tmp_path: Path) -> None:
+    rows = [("姓名", "备注"), *zip(NAMES, (9, 10, 3, 7), strict=True)]
+    a_workbook(a_whole_folder(tmp_path) / "candidates.xlsx", {"党委委员": rows})
+    assert "“丁四 7”" in count(tmp_path).account
+
+
+@pytest.mark.parametrize("sheet", ["签到表", "领票登记"])
+def test_what_a_long_list_says_of_a_few_is_shown_without_them(sheet: str, tmp_path: Path) -> None:
+    people = (*NAMES, *(first + last for first in "王李张刘陈" for last in ("立春", "雨水", "惊蛰", "春分", "清明")))
+    rows = [("姓名", sheet[:2], "备注"), *((name, "√", "中途离场" * (name == "王雨水")) for name in people)]
+    a_workbook(a_whole_folder(tmp_path) / "ballots.xlsx", {"党委委员": ballot_rows(TEN), sheet: rows})
+    run = count(tmp_path)
+    assert (run.status, "“中途离场”×1" in run.account, "王雨水" in run.account + run.err) == (0, True, False)
+
+
+@pytest.mark.parametrize(("title", "code"), [("选举2名党委委员选票录入表", "T878"), ("会议推荐", "T877")])
+def test_a_title_of_another_vote(title: str, code: str, tmp_path: Path) -> None:
+    a_workbook(a_whole_folder(tmp_path) / "ballots.xlsx", {"党委委员": [(title,), *ballot_rows(TEN)]})
+    assert code in count(tmp_path).err
+
+
+def test_the_list_in_the_ballots_workbook_is_not_quoted(tmp_path: Path) -> None:
+    a_workbook(a_whole_folder(tmp_path) / "ballots.xlsx", {"候选人": LIST, "党委委员": ballot_rows(TEN)})
+    edit_settings(tmp_path, ("candidates.xlsx#党委委员", "ballots.xlsx#候选人"))
+    (tmp_path / "candidates.xlsx").unlink()
+    assert count(tmp_path).account == ""

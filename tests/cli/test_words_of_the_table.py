@@ -11,6 +11,7 @@ from building import TEN, a_whole_folder, a_workbook, ballot_rows
 from running import Run, tally
 from tally.records.published.recount import read_sheet
 
+PEOPLE = ("王小满", "李立春", "张谷雨", "赵白露")
 Rows = Sequence[Sequence[object]]
 
 
@@ -47,3 +48,44 @@ def test_a_team_that_lacks_among_the_numbers(form: str, teams: str, lacking: str
     head, *rows = ballot_rows(TEN[1:])
     run = trial(tmp_path, [head, *((form.format(teams[at % 3], at // 3 + 1), *row[1:]) for at, row in enumerate(rows))])
     assert f"找不到“{lacking}" in run.err if lacking else "T872" not in run.err
+
+
+def with_a_column(heading: str, *texts: str) -> Rows:
+    cells = (heading, *texts, *texts[-1:] * len(TEN))
+    return [(*row, cell) for row, cell in zip(ballot_rows(TEN, ("票号", *PEOPLE)), cells, strict=False)]
+
+
+@pytest.mark.parametrize(("heading", "text"), [("录入人（签名）", "张敏"), ("是否有效（是/否）", "是")])
+def test_a_heading_with_brackets_is_no_question_of_a_form(heading: str, text: str, tmp_path: Path) -> None:
+    assert "候选人4名" in trial(tmp_path, with_a_column(heading, text)).out
+
+
+@pytest.mark.parametrize(("typist", "shown"), [("示例", True), ("小王", False)])
+def test_a_typist_who_is_nobody(typist: str, shown: bool, tmp_path: Path) -> None:
+    teams = [(f"{at % 5 + 1}组",) for at in range(len(TEN))]
+    rows = [
+        (*row, *team) for row, team in zip(with_a_column("录入人", typist, "张敏"), [("组别",), *teams], strict=True)
+    ]
+    assert (typist in trial(tmp_path, rows).account) == shown
+
+
+@pytest.mark.parametrize(("line", "shown"), [("复核人：对不上", True), ("复核人：张敏", False)])
+def test_a_signature_that_is_none(line: str, shown: bool, tmp_path: Path) -> None:
+    rows = [*with_a_column("组别", "1组", "2组", "3组", "4组"), (), (line,)]
+    run = trial(tmp_path, rows)
+    assert (line in run.account + run.err) == shown
+
+
+def test_a_remark_in_the_brackets_of_a_heading(tmp_path: Path) -> None:
+    rows = [
+        (number, name, sign)
+        for number, signs in enumerate(TEN[:-1], 1)
+        for name, sign in zip(PEOPLE, signs, strict=True)
+    ]
+    assert "两人录颠倒了" in trial(tmp_path, [("票号", "候选人", "符号（两人录颠倒了）"), *rows]).account
+
+
+def test_running_totals_on_a_tally_sheet(tmp_path: Path) -> None:
+    figures = zip(PEOPLE, (9, 10, 7, 3), (1, 0, 3, 7), (0, 0, 0, 0), strict=True)
+    rows = [("领回", 10, "有效", 10, "无效", 0), ("姓名", "赞成（累计）", "不赞成", "弃权"), *figures]
+    assert "赞成（累计）" in trial(tmp_path, rows).account

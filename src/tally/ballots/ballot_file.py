@@ -169,7 +169,8 @@ def read_workbook(
         if not is_read(grid, reading.piles)
     }
     others |= {grid.sheet: grid for grid in _not_named(workbook, target, election)}
-    unread = (whole_sheet(grid, own_names(election), a_list=is_other_list(grid)) for grid in others.values())
+    unlisted = (grid for grid in others.values() if grid.place() not in election.lists)
+    unread = (whole_sheet(grid, own_names(election), a_list=is_other_list(grid)) for grid in unlisted)
     return BallotFile(
         InputFile("ballots", shown, workbook.sha256, ballots, target.part),
         tuple(reading.piles),

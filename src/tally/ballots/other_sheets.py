@@ -26,7 +26,9 @@ from tally.sheets.grid import Grid
 from tally.sheets.looks.misleading import noted
 from tally.sheets.workbook import Workbook
 
-_ANOTHER_LIST = regex("签到|报到|座[次位]|名[单册]|票样|样[票张]|^候选人$|分工|议程|(更正|修改)(记录|登记)|勘误")
+_ANOTHER_LIST = regex(
+    "签到|报到|领票登记|座[次位]|名[单册]|票样|样[票张]|^候选人$|分工|议程|(更正|修改)(记录|登记)|勘误"
+)
 _A_SITTING = regex("[上下]午$|会议$|[开闭]幕式?$")
 _OF_VOTES = regex(r"\d\s*(号?选?票|张)|票号|唱票|退出|应[为是]|作废|废票|无效|[漏错][录计]|[没未]有?[录计]入?")
 _OF_THE_HALL = regex(r"([实应]到|到会|出席|应选|收回|发出)\D{0,4}\d")

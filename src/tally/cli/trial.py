@@ -130,7 +130,7 @@ def _other_legends(canvass: Canvass, where: str, line: Line, seats: Sequence[int
     blank = {one.place for one in canvass.remarks if one.code == "T875"}
     if ticked := [one.place for one in foreign if "√" in str(one.found)]:
         remedy = say("选举办法规定赞成画√的，输入：{line}", line=line.with_legend(seats, "L2"))
-        yield warning("T126", ticked[0].partition(" › ")[0], say("选票上有√也有○，试算把○当作赞成"), remedy)
+        yield warning("T126", ticked[0].partition(" › ")[0], say("选票上有√，试算却把○当作赞成"), remedy)
     elif any('= "○"' in str(one.remedy) for one in foreign):  # the approvals are there, in a typist's words
         return
     elif not any(_approves(one.count) for one in canvass.results if one.count):

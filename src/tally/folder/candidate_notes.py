@@ -19,7 +19,7 @@ from tally.folder.columns import Row
 from tally.folder.proposed_posts import without_a_seat
 from tally.folder.side_notes import side_notes
 from tally.names.brackets import describes
-from tally.names.normalise import normalise
+from tally.names.normalise import NOTE, normalise
 from tally.sheets.table import Table
 
 _LEAVES = regex(
@@ -27,7 +27,7 @@ _LEAVES = regex(
     "|取消.{0,6}资格|资格已?被?取消|退选|不再?参加[本这]次(换届)?选举"
 )
 _STRUCK_OFF = regex(
-    "取消.{0,3}(候选人|参选|提名)资格|不再?(作为|列为|列入)(正式)?(候选人|人选)|撤回提名|(不再?参加|退出)[本这]次(换届)?选举"
+    "取消(.{0,3}(候选人|参选|提名))?资格|不再?(作为|列为|列入)(正式)?(候选人|人选)|撤回提名|(不再?参加|退出)[本这]次(换届)?选举"
 )  # under any heading
 _MAY_NOT = regex("得票无效|不再?参(选|加选举)|预备党员|留党[察查]看|[无没]有?被选举权")
 _DENIES = regex(
@@ -39,6 +39,7 @@ _GONE = regex(  # behind a post, or in its place
     "([(（][^)）]{0,8}|^(?=已))(已被?[免撤停]职|已故|调离|已调(?![研解])|不再?参[加选]|立案|留置|党外(干部|人士)?[)）])"
     "|[(（](候补|备选|替补|列席|不提名|到龄退出|预备党员)[)）]|^(留置中?|预备党员)$|被(留置|逮捕)|开除党籍"
 )
+_TAKEN_OFF = regex("不愿|^已?取消$|[换撤拿][掉下]|退[出选]$|弃选|不[再予]?(参[选加]|提名|作为)")  # in brackets
 _DESCRIBES = regex(
     "[任员长族岁届村镇乡县区局办所站校男女兼]|(支部|社区)$|书记|主席|干部|人选|候选|提名|推荐|[差等]额|新[进增提]|提拔|交流|挂职|选调"
     "|学[历士位]|[本专正副]科|大[专学]|研究生|[硕博]士|现役|退[役伍]|转业|代表|得票|另选|同名|[分主]管|负责|年轻|[0-9]后"
@@ -192,6 +193,8 @@ def doubting_notes(table: Table, rows: Sequence[Row], candidates: Sequence[Candi
         remarks += (unread[at] for at, _ in standing if unread.get(at) in _IN_A_WORD)
         remarks += [who.post] if _DENIES.search(who.post) else []
         remarks += (text for text in own if len(text) <= 2 * _LONGEST and _GONE.search(text))
+        posts = (note for text in own if len(text) <= 2 * _LONGEST for note in NOTE.findall(text))
+        remarks += (note for note in posts if _TAKEN_OFF.search(note))
         remarks += _on_probation(who.introduction.get("awards", ""))
         others = [who.distinction, who.post, *(text for text in unread.values() if len(text) <= _LONGEST)]
         others += (heading for at, heading in leaving.items() if _affirms(unread.get(at, "")))

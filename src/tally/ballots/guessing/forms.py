@@ -43,6 +43,7 @@ def of_options(grid: Grid) -> tuple[Contest, ...]:
         return ()
     retyped: list[str] = []  # bare names, which are of the question beside them
     matrix: list[str] = []
+    bare: set[str] = set()
     for column, text in enumerate(grid.row_texts(0)):
         if (option := _OPTION.fullmatch(text.strip())) and _is_somebody(text) and not ballot_column(option[1]):
             office = re.search(OFFICE, option[1])
@@ -55,6 +56,7 @@ def of_options(grid: Grid) -> tuple[Contest, ...]:
             matrix.append(text)
         elif is_likely_name(text) and may_be_person(text) and all(map(is_sign, {*grid.column_texts(column, 1)})):
             retyped.append(text)
+            bare.add(text)
         elif found and (asked := _QUESTION.fullmatch(text)) and _is_of_the_one_before(grid, column):
             [*found.values()][-1].append(asked[1])
     for last in [*found.values()][-1:]:
@@ -63,6 +65,7 @@ def of_options(grid: Grid) -> tuple[Contest, ...]:
         office: people
         for office, people in found.items()
         if 2 * sum(map(is_likely_name, people)) > len(people) > 1 and not is_likely_name(office)  # 李明（东村）
+        if any(map(is_likely_name, {*people} - bare))  # 录入人（签名）
     }
     return tuple(one for office, people in named.items() for one in contest_of(office, filter(_is_somebody, people)))
 

@@ -38,6 +38,7 @@ _A_YEAR = regex(r"(20\d\d)年")
 _STANDS = regex(
     "(拟任)?(副?书记|纪委书记|委员|(正式|新?提名|推荐|(候选人)?预备)?(候选人|人选))|.*([差等]额|[留连]任|新进)"
 )
+_A_RESULT = regex(r"\d{1,3}票?|[当落]选")
 _OF_A_ROLE = regex("候选人|人选|拟任|工作人员")
 _ON_EVERY_LIST = regex(
     r"\W*(按?姓氏笔[画划]\w{0,3}|(填[报表写]|制表|审核|联系|报送|负责)?(人|单位|日期|时间|电话)"
@@ -143,6 +144,7 @@ def remarks_on_candidates(election: Election, said: Iterable[Problem]) -> Iterat
         called = any(text.endswith("候选人") and 2 * often > times.total() for text, often in times.items())
         others = [who for who in rare if not _STANDS.match(who.remark.replace(contest.office[:2], "", 1))]
         roles = [who for who in others if called or _OF_A_ROLE.search(who.remark)]
-        odd = (who for who in rare if who in roles or not describes(who.remark, (who,)))
+        counted = [who for who in contest.candidates if _A_RESULT.fullmatch(who.remark) and who.name not in told]
+        odd = counted or [who for who in rare if who in roles or not describes(who.remark, (who,))]
         if texts := tuple(quoted_line([who.name, who.remark or "—"]) for who in odd):
-            yield Unused(f"{contest.office}候选人", texts, len(texts), REMARK_HEADING)
+            yield Unused(f"{contest.office}候选人", texts, len(texts), REMARK_HEADING, first=True)

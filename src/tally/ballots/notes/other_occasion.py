@@ -25,13 +25,13 @@ from tally.sheets.grid import Grid
 _TITLES, _MOST_ROWS = 2, 4096  # rows
 _REHEARSED = regex("演练|彩排|模拟|练习|测试数据|预演|演习|试投票?$")
 _BATCHES = ("批次", "批号", "票箱", "箱号", "组别")  # columns that name a pile, and are not read
-_SOUNDED = regex("(?<!经)(摸底|民主推荐|民主测评|意向性?投票)(?!.*(产生|确定|正式))")
+_SOUNDED = regex("(?<!经)(摸底|民主推荐|会议推荐|民主测评|意向性?投票)(?!.*(产生|确定|正式))")
 _DISCARDED = regex(
     "(作废|勿用|弃用)(?!的?选?票)|(更正|改)前|未剔除|[未没]录完|待补|待重[录做]|需重录|[草初]稿|自动恢复|冲突副本"
 )
 _NOT_MEANT = regex(
     r"不要用|别用|(测试|示例|样[例表张票]|培训|试[录机]|假数据|预[测估]|有误|[错旧]的?|(?<![A-Za-z])(?i:test|old))[版稿表用]?[\d)）]*$"
-    r"|^(旧|测试)(的|版)?(选票|录入|数据|文件)|上一?届|昨[天日]"
+    r"|^(旧|测试)(的|版)?(选票|录入|数据|文件)|上一?届|昨[天日]|^不用$"
 )  # of a name, or of what a title has in brackets
 _LATER_VOTE = regex(
     r"第[二三四234](轮(?!的?[录核复校])|次投票)|(?<![的，,则应行])(另行选举|再次投票|重新[投选][票举])(的?[选计]?票|录入|统计|[)）]|$)"
@@ -198,7 +198,7 @@ def _of_another_vote(title: str, election: Election) -> bool:
         return True
     if "预选" in title and "正式" not in title and election.stage is Stage.FORMAL and election.title:
         return True
-    if election.previous and re.search("第一[次轮](投票|选举)", title):
+    if election.previous and re.search("第一次(投票|选举)|(第一|首)轮(投票|选举|选票|计票)", title):
         return True
     first = election.stage is Stage.FORMAL and not (election.previous or election.preliminary)
     title = re.sub("书记另行选举(?=[)）])", "", title) if "委员" in title or "另选" in title else title  # an aside

@@ -36,6 +36,7 @@ class Unused:
     painted: bool = False  # whether they are ranges that have a colour
     tabs: bool = False  # whether they are names of further sheets in the workbook `place`
     sheet: bool = False  # whether they are the rows of a whole sheet that is not called a list of people
+    first: bool = False  # whether they are shown before all others
     notes: int = 0  # how many of the first stand out from the rows of its tables
 
 

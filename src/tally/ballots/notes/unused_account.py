@@ -16,6 +16,8 @@ from tally.names.titles import is_likely_name
 _SHOWN, _IN_A_LINE, _PLACES = 12, 4, 3  # texts, and places of one text
 _HEADING = say("表里另外写着这些，请过目；关系到票怎样算的，改好再计：")
 _AMISS = regex("[反错漏废]|对调|无效")  # 何陈反 is made like a name
+_ANOTHER_TIME = regex("[一二首]轮|上届|样表|范例")  # in a title
+_SIGNATURE, _A_NICKNAME = regex(r"[人员](?:[(（]签[字名][)）])?[:：]\s?(\w*)"), regex(r"[小老阿]\w|[甲乙丙丁]\w?")
 _FILLED_IN = regex(r"第?[\d一二三四五六七八九十]{1,3}(?=组)|[党纪]委|(?<=[人员][:：])\s?(\w{2,3})")
 _USUAL = regex(  # titles, signatures and days
     r"“(\w*([表单]|记录)([(（]\w{1,4}[)）])?|第?\w{1,2}组|\w{2,3}[人员]([(（]签[字名][)）])?[:：]\s?\w{0,3}|[-\d年月日]{8,11})"
@@ -49,7 +51,7 @@ def account(unused: Iterable[Unused], *, whole: bool = False, heading: Message =
         return
     told = [some for some in alike.values() if some[0].texts]
     ranked = sorted(
-        (_is_usual(text, some[0]), nth, at, text)
+        (_is_usual(text, some[0]), 0 if some[0].first and nth < _IN_A_LINE else nth + 1, at, text)
         for at, some in enumerate(told)
         for nth, text in enumerate(
             sorted(some[0].texts, key=lambda text: (_is_usual(text, some[0]), weight(text) < UNDOES))
@@ -92,14 +94,23 @@ def _blank(filled: re.Match[str]) -> str:
 
 
 def _is_usual(text: str, among: Unused) -> bool:
-    if _AMISS.search(text):
+    if _AMISS.search(text) or _ANOTHER_TIME.search(text):
         return False
     if among.heading is None:
-        return _USUAL.fullmatch(text) is not None
+        return _USUAL.fullmatch(text) is not None and all(map(_may_sign, _SIGNATURE.findall(text)))
     words = text.rpartition("×")[0].strip("“”")
     if among.heading.endswith(("人", "员")):
-        return len(words) < 3 or words.isascii() or is_likely_name(words)
+        return _may_sign(words)
     return (among.heading == REMARK_HEADING or among.count == 1) and bool(words) and is_commonplace(words)
+
+
+def _may_sign(words: str) -> bool:
+    """Whether a text is somebody's name, surname or nickname.
+
+    >>> [*map(_may_sign, ("张敏", "小王", "甲", "示例", "对不上"))]
+    [True, True, True, False, False]
+    """
+    return len(words) < 2 or words.isascii() or is_likely_name(words) or _A_NICKNAME.fullmatch(words) is not None
 
 
 def _called(some: list[Unused], *, whole: bool = False) -> tuple[str, ...]:

@@ -16,6 +16,7 @@ from tally.ballots.notes.unused import KEPT, OF_THE_PAGE, Unused, as_notes, both
 from tally.ballots.unfollowed.routine_words import HELP, VERDICTS
 from tally.ballots.weighty_words import weight
 from tally.domain.regex import regex
+from tally.folder.further_sheets import PRIVATE
 from tally.names.normalise import name_key
 from tally.names.titles import is_likely_name
 from tally.sheets.grid import Grid
@@ -30,6 +31,8 @@ _OF_THE_COVER = regex(
 _OF_VOTES = regex("(?!.*(提交|是否赞成)).*(得票|赞成)")
 _A_LABEL = 4  # characters of a sheet's name, as 纪委委员
 _UNNAMED = regex(r"(?i)(sheet|工作表) ?\d+( \(\d+\))?|WpsReserved_\w+")
+_OF_VOTING = regex("^列席|[未没]有?[投领]票|离场|[换撤拿][掉下]|不再?参加.{0,4}选举")
+_WORDS = 5000  # different texts that are looked at
 _A_PICTURE = "[图片或图形]"
 _NUMBERED = "“0123456789"
 
@@ -54,6 +57,7 @@ def whole_sheet(grid: Grid, own: Sequence[str], *, a_list: bool = False) -> Iter
             else ()
         )
         notes = [*dict.fromkeys((*map(quoted_line, odd), *_beside_cells(grid, private=private or a_list)))]
+        notes += _of_a_few(grid, filled.tolist()) if private else ()
         notes.sort(key=lambda line: -weight(line[1:]))
         notes += [_A_PICTURE] * (len(rows) <= _A_LINE and not all(map(str.strip, grid.shapes.values())))
         lines = [*notes, *(line for line in lines if line not in notes)]
@@ -64,6 +68,14 @@ def whole_sheet(grid: Grid, own: Sequence[str], *, a_list: bool = False) -> Iter
         yield Unused(grid.place(), over, len(over))
     elif not rows and len(grid.sheet) > _A_LABEL and not _UNNAMED.fullmatch(grid.sheet):  # a note on an empty tab
         yield Unused(grid.file, (quoted_line([grid.sheet]),), 1)
+
+
+def _of_a_few(grid: Grid, rows: list[int]) -> Iterator[str]:
+    """Yield what a list of people says of a few of them and their vote, and of how many; never of whom."""
+    for code in (code for code in grid.texts.words[:_WORDS] if _OF_VOTING.search(grid.texts[code][:_FEW])):
+        times = int(np.count_nonzero(grid.codes[:, rows[1:]] == code))
+        if 0 < 4 * times <= len(rows) and not PRIVATE.search(text := grid.texts[code]):
+            yield f"{quoted_line([text])}×{times}"
 
 
 def _sums_up(heading: str, rows: Sequence[Sequence[str]], own: Sequence[str]) -> bool:

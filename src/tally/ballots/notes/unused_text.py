@@ -19,6 +19,7 @@ from tally.ballots.notes.unused import KEPT, Unused, as_notes, both_ends, quoted
 from tally.ballots.remarks import BLANK_BALLOT, Pile
 from tally.ballots.rulings.rulings_file import COLUMNS, PICTURE
 from tally.ballots.unfollowed.routine_words import ON_THE_FORM
+from tally.ballots.weighty_words import UNDOES, weight
 from tally.domain.regex import regex
 from tally.domain.text_width import quoted
 from tally.names.normalise import NOTE, name_key
@@ -35,6 +36,7 @@ _OUR_REMARK = regex(
 )  # of a scan
 # A form's question that says which answers count, or that it is no election's.
 _TERMS = regex("^(?=.{10})(?=.*委员)(?!.*(整票|部分|多选)无效).*(无效|作废|截止|测试|演练|摸底|推荐|预选)")
+_NOT_MEANT = regex("试[填录]|重录|示例|不[算计]")
 _A_LABEL = 4  # characters of a heading
 _OF_THE_FORM = regex(r"[正止下丅丁T一 ]+|组别\W?|第?\w{1,2}组|((其中)?(领回|收回|有效|无效)选?票?\d+张\W?)+")
 
@@ -90,10 +92,15 @@ def _round_the_tables(grid: Grid, piles: Sequence[Pile], own: Sequence[str]) -> 
         if heads and taken[row : row + _HEADINGS + 1].any():
             apart = texts_of(grid, around[~read, at]) if taken[row + 1] else texts
             notes += (quoted_line([text]) for text in apart if not _are_headings([text], names))
-            notes += (quoted_line([text]) for text in texts if _TERMS.search(text))
+            notes += (quoted_line([text]) for text in texts if _TERMS.search(text) or _takes_back(text))
         elif not _is_a_sum(texts):
             notes.append(quoted_line(texts))
     yield from as_notes(grid, notes, own)
+
+
+def _takes_back(heading: str) -> bool:
+    """Whether a heading has a remark on the ballots in brackets."""
+    return any(weight(note) == UNDOES or _NOT_MEANT.search(note) for note in NOTE.findall(heading))
 
 
 def lines_read(grid: Grid, pile: Pile) -> tuple[Flags, Flags]:
@@ -128,7 +135,7 @@ def beside_figures(grid: Grid, people: Iterable[str], own: Sequence[str]) -> Ite
 
     lines = (unread(row) for row in both_ends(np.arange(grid.rows)) if row not in heads)
     headings = (text for row in sorted(heads) for text in grid.row_texts(row) if "辨认" not in text)
-    explained = ([text] for text in headings if any(len(note) > 2 for note in NOTE.findall(text)))
+    explained = ([text] for text in headings if any(len(note) > 2 or note == "累计" for note in NOTE.findall(text)))
     yield from as_notes(grid, map(quoted_line, (*explained, *lines)), own)
 
 

@@ -5,9 +5,9 @@ An office's own ballot may have the names in another order than the list, in two
 
 from __future__ import annotations
 
-import re
 from collections.abc import Container, Iterator, Mapping, Sequence
 from dataclasses import field
+from itertools import takewhile
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -16,7 +16,7 @@ from tally.domain.frozen import frozen
 from tally.domain.regex import regex
 from tally.names.namesakes import keys_of
 from tally.names.normalise import find_person, has_chinese
-from tally.scanning.form import A4, SAME, SIDES, FormCell, touches
+from tally.scanning.form import A4, SAME, SIDES, FormCell
 from tally.scanning.table_cells import LOOKS, find_cells
 
 if TYPE_CHECKING:
@@ -25,11 +25,9 @@ if TYPE_CHECKING:
 Texts = Mapping[FormCell, str]
 _SEATS = regex(r"应选\D{0,6}?(\d{1,3})[名人]")
 _HEADING = regex("另选|其他|候选|姓名|符号|序号|赞成|同意|反对|弃权|备注|意见|说明")
-# What the heading of an empty cell says is drawn there: any sign, or one answer.
-_SIGN, _ANSWERS = (
-    "符号|[画划]票|意见|(?<!不)(赞成|同意).*(不赞成|不同意|反对)",
-    ("^(赞成|同意)", "不赞成|不同意|反对", "弃权"),
-)
+_ANSWERS = (regex("(?<![不否])(赞成|同意)"), regex("不赞成|不同意|反对"), regex("弃权"))
+_ANY_SIGN, _NO_SIGN = regex("符号|[画划]票|是否(赞成|同意)"), regex("备注|另选|其[他它]|建议")  # in a heading
+_GAP = 4  # millimetres between two tables that are read as one
 
 
 @frozen
@@ -89,7 +87,7 @@ def named(cells: Sequence[FormCell], texts: Texts, contest: Contest) -> Named | 
         boxes = {cell: _boxes(_beside(cell, cells, names, side), side, texts) for cell in names}
         if len({*map(len, boxes.values())}) == 1 and all(boxes.values()):
             first, (box, *_) = next(iter(boxes.items()))
-            ranks[side] = (_is_headed(box, side, texts), touches(first, box, side))
+            ranks[side] = (_follows(first, box, side), _is_headed(box, side, texts))
     if not ranks:
         raise NoBoxesError
     side, *others = (side for side, rank in ranks.items() if rank == max(ranks.values()))
@@ -115,31 +113,51 @@ def _person(text: str, keys: Mapping[str, int]) -> int | None:
 def _beside(cell: FormCell, cells: Sequence[FormCell], names: Container[FormCell], side: int) -> Iterator[FormCell]:
     """Yield the cells that follow one another on one side of a name, up to the next name."""
     for _ in cells:
-        if (further := next((one for one in cells if touches(cell, one, side)), None)) is None or further in names:
+        if (further := next((one for one in cells if _follows(cell, one, side)), None)) is None or further in names:
             return
         yield (cell := further)
 
 
+def _follows(cell: FormCell, one: FormCell, side: int) -> bool:
+    gap, *edges = map(abs, SIDES[side](cell, one))
+    return gap < _GAP and max(edges) < SAME
+
+
 def _boxes(beside: Iterator[FormCell], side: int, texts: Texts) -> tuple[FormCell, ...]:
-    """Return those that are marked, by their headings; without any, the one next to the name."""
-    line = [*beside]
+    """Return those that are marked: one for each answer, else the first that is headed for any sign, else the one next
+    to the name."""
+    line = [*takewhile(lambda cell: "另选" not in _heading(cell, side, texts), beside)]
     headings = {cell: _heading(cell, side, texts) for cell in line if not cell.printed}
-    signs, approve, oppose, abstain = (
-        next(((cell,) for cell, text in headings.items() if re.search(kind, text)), ()) for kind in (_SIGN, *_ANSWERS)
-    )
-    if signs or oppose:
-        return signs or (approve and (*approve, *oppose, *abstain))
-    return approve or tuple(cell for cell in line[:1] if cell in headings and "备注" not in headings[cell])
+    answers = {cell: _answers(text) for cell, text in headings.items() if not _NO_SIGN.search(text)}
+    approve, oppose, abstain = ((*(cell for cell, some in answers.items() if some == [at]),)[:1] for at in range(3))
+    if approve or oppose:
+        return approve and (*approve, *oppose, *(abstain if oppose else ()))
+    signs = [cell for cell, some in answers.items() if some[1:] or _ANY_SIGN.search(headings[cell])]
+    return (*(signs or [cell for cell in line[:1] if cell in answers]),)[:1]
+
+
+def _answers(heading: str) -> list[int]:
+    """Return which answers a heading names.
+
+    >>> [*map(_answers, ("不赞成符号", "不赞成画×赞成画○", "是否同意"))]
+    [[1], [0, 1], []]
+    """
+    return [at for at, words in enumerate(_ANSWERS) if words.search(heading)]
 
 
 def _heading(box: FormCell, side: int, texts: Texts) -> str:
-    """Return the words at the beginning of a box's row, or of its column where names stand beside boxes."""
-    edge = "top" if side < 2 else "left"
-    return next((text for one, text in texts.items() if abs(getattr(one, edge) - getattr(box, edge)) < SAME), "")
+    """Return the words at the beginning of a box's row; where names stand beside boxes, the nearest above it. Those
+    over several columns are not its own."""
+    if side < 2:
+        abreast = (one for one in texts if max(abs(one.top - box.top), abs(one.bottom - box.bottom)) < SAME)
+        return next((texts[one] for one in abreast if one.left < box.left), "")
+    above = (one for one in reversed([*texts]) if max(abs(one.left - box.left), abs(one.right - box.right)) < SAME)
+    return next((texts[one] for one in above if one.top < box.top), "")
 
 
 def _is_headed(box: FormCell, side: int, texts: Texts) -> bool:
-    return any(re.search(kind, _heading(box, side, texts)) for kind in (_SIGN, *_ANSWERS))
+    heading = _heading(box, side, texts)
+    return bool(_answers(heading) or _ANY_SIGN.search(heading))
 
 
 def _in_line(cell: FormCell, names: Mapping[FormCell, int], side: int) -> bool:

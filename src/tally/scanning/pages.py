@@ -188,7 +188,7 @@ def _of_pdf(page: PageAt) -> Image:
     import pypdfium2
 
     try:
-        sheet = _document(page.file, page.digest)[page.number - 1]
+        sheet = _document(page.file, page.digest or digest_of(page.file))[page.number - 1]
         return _whole_picture(sheet) or _drawn(sheet)
     except pypdfium2.PdfiumError:
         raise _damaged() from None

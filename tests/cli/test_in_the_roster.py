@@ -36,13 +36,19 @@ def test_a_list_of_signatures_that_was_hardly_begun(tmp_path: Path) -> None:
     assert "至多" not in said(tmp_path, {"名册": rows})
 
 
+@pytest.mark.parametrize(("sheet", "people"), [("一团签到", PEOPLE[:8]), ("预备会议签到", PEOPLE)])
+def test_a_list_of_one_delegation_or_another_sitting(sheet: str, people: Sequence[str], tmp_path: Path) -> None:
+    rows = [("姓名", "签到"), *((name, "√" * (at < 8)) for at, name in enumerate(people))]
+    assert "至多" not in said(tmp_path, {"名册": ROSTER, sheet: rows})
+
+
 def test_a_further_sheet_is_named_and_its_word_on_ballots_said(tmp_path: Path) -> None:
     err = said(tmp_path, {"名册": ROSTER, "记事": [("2、8号票作废",)]})
     assert ("roster.xlsx 里另有工作表 “记事”，" in err, "“2、8号票作废”" in err) == (True, True)
 
 
 @pytest.mark.parametrize(
-    ("comment", "warned"), [("实到9，先照票数写", True), ("应到11", False), ("9点清点", False), ("2人请假", False)]
+    ("comment", "warned"), [("实到9，先照票数写", True), ("应到11", False), ("9点清点", False), ("其中男8人", False)]
 )
 def test_another_number_behind_a_setting(comment: str, warned: bool, tmp_path: Path) -> None:
     edit_settings(a_whole_folder(tmp_path, entitled=11), ("present = 10", f"present = 10  # {comment}"))

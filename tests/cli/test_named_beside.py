@@ -11,6 +11,8 @@ from openpyxl.styles import Font, PatternFill
 
 from building import NAMES, TEN, a_whole_folder, a_workbook, ballot_rows, edit_settings
 from running import Run, tally
+from tally.ballots.notes.unused import Unused
+from tally.ballots.notes.unused_account import account
 
 LIST = [("姓名",), *zip(NAMES)]
 Rows = Sequence[Sequence[object]]
@@ -186,7 +188,7 @@ def test_a_remark_is_no_page_of_a_scan(remark: str, quoted: bool, tmp_path: Path
     assert (remark in count(tmp_path).account) == quoted
 
 
-@pytest.mark.parametrize(("note", "warned"), [("本人不愿参选", True), ("取消", True), ("主持工作", False)])
+@pytest.mark.parametrize(("note", "warned"), [("本人不愿参选", True), ("取消", True), ("不再作为人武部长", False)])
 def test_brackets_behind_a_post(note: str, warned: bool, tmp_path: Path) -> None:
     rows = [("姓名", "单位及职务"), *((name, f"农办主任（{note}）" if name == "丙三" else "镇干部") for name in NAMES)]
     a_workbook(a_whole_folder(tmp_path) / "candidates.xlsx", {"党委委员": rows})
@@ -194,15 +196,16 @@ def test_brackets_behind_a_post(note: str, warned: bool, tmp_path: Path) -> None
 
 
 def test_a_hand_count_among_the_remarks_on_candidates(tmp_path: Path) -> None:
-    rows = [("姓名", "备注"), *zip(NAMES, (9, 10, 3, 7), strict=True)]
+    rows = [("姓名", "备注"), *zip(NAMES, (9, 10, "得票待核实", 7), strict=True)]
     a_workbook(a_whole_folder(tmp_path) / "candidates.xlsx", {"党委委员": rows})
-    assert "“丁四 7”" in count(tmp_path).account
+    shown = count(tmp_path).account
+    assert ("“丙三 得票待核实”" in shown, "“丁四 7”" in shown) == (True, True)
 
 
-@pytest.mark.parametrize("sheet", ["签到表", "领票登记"])
-def test_what_a_long_list_says_of_a_few_is_shown_without_them(sheet: str, tmp_path: Path) -> None:
+@pytest.mark.parametrize(("sheet", "remark"), [("签到表", "王雨水怀孕，中途离场"), ("领票登记", "中途离场")])
+def test_what_a_long_list_says_of_a_few_is_shown_without_them(sheet: str, remark: str, tmp_path: Path) -> None:
     people = (*NAMES, *(first + last for first in "王李张刘陈" for last in ("立春", "雨水", "惊蛰", "春分", "清明")))
-    rows = [("姓名", sheet[:2], "备注"), *((name, "√", "中途离场" * (name == "王雨水")) for name in people)]
+    rows = [("姓名", sheet[:2], "备注"), *((name, "√", remark * (name == "王雨水")) for name in people)]
     a_workbook(a_whole_folder(tmp_path) / "ballots.xlsx", {"党委委员": ballot_rows(TEN), sheet: rows})
     run = count(tmp_path)
     assert (run.status, "“中途离场”×1" in run.account, "王雨水" in run.account + run.err) == (0, True, False)
@@ -219,3 +222,19 @@ def test_the_list_in_the_ballots_workbook_is_not_quoted(tmp_path: Path) -> None:
     edit_settings(tmp_path, ("candidates.xlsx#党委委员", "ballots.xlsx#候选人"))
     (tmp_path / "candidates.xlsx").unlink()
     assert count(tmp_path).account == ""
+
+
+def test_a_sheet_that_is_red_all_over(tmp_path: Path) -> None:
+    figures = zip(NAMES, (9, 10, 7, 3), (1, 0, 3, 7), [0] * 4, strict=True)
+    rows = [("领回", 10, "有效", 10, "无效", 0), ("姓名", "赞成", "不赞成", "弃权"), *figures]
+    book = load_workbook(path := a_workbook(a_whole_folder(tmp_path) / "ballots.xlsx", {"党委委员": rows}))
+    for cell in (cell for row in book["党委委员"] for cell in row):
+        cell.fill = PatternFill("solid", fgColor="FF0000")
+    book.save(path)
+    assert "涂着颜色" in count(tmp_path).err
+
+
+def test_remarks_on_candidates_are_not_crowded_out() -> None:
+    teams = [Unused(f"{team}组", (f"“第{team}句”×1",), 1, "备注") for team in range(20)]
+    listed = Unused("党委委员候选人", ("“甲一 选调生”", "“丙三 改任纪委候选人”"), 2, "备注", first=True)
+    assert "改任纪委候选人" in "".join(map(str, account([*teams, listed])))

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from building import TEN, a_whole_folder, a_workbook, ballot_rows
+from building import NAMES, TEN, a_whole_folder, a_workbook, ballot_rows
 from running import Run, tally
 from tally.records.published.recount import read_sheet
 
@@ -89,3 +89,10 @@ def test_running_totals_on_a_tally_sheet(tmp_path: Path) -> None:
     figures = zip(PEOPLE, (9, 10, 7, 3), (1, 0, 3, 7), (0, 0, 0, 0), strict=True)
     rows = [("领回", 10, "有效", 10, "无效", 0), ("姓名", "赞成（累计）", "不赞成", "弃权"), *figures]
     assert "赞成（累计）" in trial(tmp_path, rows).account
+
+
+def test_abstentions_on_a_sheet_of_totals_are_no_approvals(tmp_path: Path) -> None:
+    totals = [("姓名", "合计（赞成）", "合计（弃权）"), *zip(NAMES, (9, 10, 7, 3), (0, 0, 0, 1), strict=True)]
+    a_workbook(a_whole_folder(tmp_path) / "ballots.xlsx", {"党委委员": ballot_rows(TEN), "统计": totals})
+    run = tally("count", "ballots.xlsx", cwd=tmp_path)
+    assert (run.status, "注意" in run.err) == (0, False)

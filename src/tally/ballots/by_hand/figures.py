@@ -46,9 +46,8 @@ from tally.ballots.remarks import Cell
 from tally.domain.election import Contest
 from tally.domain.frozen import frozen
 from tally.domain.regex import regex
-from tally.names.normalise import name_key, normalise
+from tally.names.normalise import name_key
 from tally.names.titles import is_likely_name
-from tally.sheets.annotations import is_total
 from tally.sheets.grid import Grid
 
 _SENTENCE = 400  # characters
@@ -77,8 +76,6 @@ class Noted:
         before = self.grid.text(self.cell[0], self.cell[1] - 1) if self.cell[1] and self.heading in VOTES else ""
         if self.heading == "×" and "person" in map(kind_of, self.grid.row_texts(self.cell[0])):  # no ballot's
             return "oppose"
-        if is_total(self.heading) and (answer := kind_of(normalise(self.grid.text(*self.cell)).note)) in WITHHELD:
-            return answer  # 合计（弃权）
         return kind_of(
             before if IN_STROKES.search(before) else re.sub("票?数?([合总小共统累]计|总数|汇总)$", "", self.heading)
         )

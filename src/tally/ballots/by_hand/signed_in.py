@@ -41,5 +41,5 @@ def not_on_leave(grid: Grid) -> Iterator[int]:
         if "备注" in (headings := grid.row_texts(head)):
             names = next(at for at, text in enumerate(headings) if fold(text).endswith("姓名"))
             cells = zip(*(grid.column_texts(at, head + 1) for at in (names, headings.index("备注"))), strict=True)
-            absent = [len(remark) > 1 and bool(_ABSENT.match(remark)) for name, remark in cells if name]
+            absent = [len(remark) > 1 and bool(_ABSENT.fullmatch(remark.strip())) for name, remark in cells if name]
             yield from [absent.count(False)] if any(absent) else ()

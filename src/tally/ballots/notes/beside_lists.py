@@ -144,7 +144,7 @@ def remarks_on_candidates(election: Election, said: Iterable[Problem]) -> Iterat
         called = any(text.endswith("候选人") and 2 * often > times.total() for text, often in times.items())
         others = [who for who in rare if not _STANDS.match(who.remark.replace(contest.office[:2], "", 1))]
         roles = [who for who in others if called or _OF_A_ROLE.search(who.remark)]
-        counted = [who for who in contest.candidates if _A_RESULT.fullmatch(who.remark) and who.name not in told]
-        odd = counted or [who for who in rare if who in roles or not describes(who.remark, (who,))]
-        if texts := tuple(quoted_line([who.name, who.remark or "—"]) for who in odd):
+        counted = [who.name for who in contest.candidates if _A_RESULT.fullmatch(who.remark) and who.name not in told]
+        odd = {*counted, *(who.name for who in rare if who in roles or not describes(who.remark, (who,)))}
+        if texts := tuple(quoted_line([who.name, who.remark or "—"]) for who in contest.candidates if who.name in odd):
             yield Unused(f"{contest.office}候选人", texts, len(texts), REMARK_HEADING, first=True)

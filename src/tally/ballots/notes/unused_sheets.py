@@ -16,7 +16,6 @@ from tally.ballots.notes.unused import KEPT, OF_THE_PAGE, Unused, as_notes, both
 from tally.ballots.unfollowed.routine_words import HELP, VERDICTS
 from tally.ballots.weighty_words import weight
 from tally.domain.regex import regex
-from tally.folder.further_sheets import PRIVATE
 from tally.names.normalise import name_key
 from tally.names.titles import is_likely_name
 from tally.sheets.grid import Grid
@@ -31,7 +30,7 @@ _OF_THE_COVER = regex(
 _OF_VOTES = regex("(?!.*(提交|是否赞成)).*(得票|赞成)")
 _A_LABEL = 4  # characters of a sheet's name, as 纪委委员
 _UNNAMED = regex(r"(?i)(sheet|工作表) ?\d+( \(\d+\))?|WpsReserved_\w+")
-_OF_VOTING = regex("^列席|[未没]有?[投领]票|离场|[换撤拿][掉下]|不再?参加.{0,4}选举")
+_OF_VOTING = regex("^列席|[未没]有?[投领]票|(中途)?离场|(会前)?[换撤拿][掉下]|不再?参加.{0,4}选举")
 _WORDS = 5000  # different texts that are looked at
 _A_PICTURE = "[图片或图形]"
 _NUMBERED = "“0123456789"
@@ -71,11 +70,12 @@ def whole_sheet(grid: Grid, own: Sequence[str], *, a_list: bool = False) -> Iter
 
 
 def _of_a_few(grid: Grid, rows: list[int]) -> Iterator[str]:
-    """Yield what a list of people says of a few of them and their vote, and of how many; never of whom."""
-    for code in (code for code in grid.texts.words[:_WORDS] if _OF_VOTING.search(grid.texts[code][:_FEW])):
-        times = int(np.count_nonzero(grid.codes[:, rows[1:]] == code))
-        if 0 < 4 * times <= len(rows) and not PRIVATE.search(text := grid.texts[code]):
-            yield f"{quoted_line([text])}×{times}"
+    """Yield the words in which a list of people takes the vote from a few, and from how many; never who, nor why."""
+    times = Counter[str]()
+    for code in grid.texts.words[:_WORDS]:
+        if said := _OF_VOTING.search(grid.texts[code][:KEPT]):
+            times[said[0]] += int(np.count_nonzero(grid.codes[:, rows[1:]] == code))
+    return (f"{quoted_line([words])}×{count}" for words, count in times.items() if 0 < 4 * count <= len(rows))
 
 
 def _sums_up(heading: str, rows: Sequence[Sequence[str]], own: Sequence[str]) -> bool:

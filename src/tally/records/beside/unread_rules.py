@@ -15,7 +15,7 @@ from tally.records.beside.workbooks import MOST_BYTES
 _EXTENDS = regex(rb"(?m)^(\xef\xbb\xbf)?[ \t]*extends *=")
 _STAGE = regex(rb"(?m)^[ \t]*stage *= *\W+([a-z]+)")
 _COMMENTED = regex(r"(?m)^[ \t]*(?P<key>present|issued|collected) *= *(?P<set>\d{1,9})[ \t]*#(?P<note>.*)")
-_A_FIGURE = regex(r"(?<![\d:：/-])\d{1,9}(?![\d:：/%点时分月日-])")
+_A_FIGURE = regex(r"(?:实到|实际|发出|收回|开箱|清点|数的|应[为是]|其实)[是为了有出:： ]{0,3}(\d{1,9})")
 _A_CONTEST = b"[[contest]]"
 
 

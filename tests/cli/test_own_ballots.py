@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from pathlib import Path
 
+import numpy as np
 import openpyxl
 import pypdfium2
 import pytest
@@ -15,6 +16,9 @@ from building import a_folder
 from running import Run, tally
 from scanning import as_pdf
 from tally.documents import fonts
+from tally.scanning.form import BallotForm, cells_on
+from tally.scanning.registration import register
+from tally.scanning.table_cells import find_cells
 
 pytestmark = pytest.mark.long
 
@@ -101,3 +105,11 @@ def test_boxes_that_could_only_be_guessed(rows: Rows, blank_turn: int | None, tm
 def test_a_place_for_other_people_that_is_not_found_is_said(tmp_path: Path) -> None:
     (said,) = scan(tmp_path, [*down(["姓名", "符号"]), ["另选他人", ""]], [(1, 1)]).json["problems"]
     assert "只找到0个另选他人栏" in said["found"]
+
+
+def test_the_empty_ballot_is_laid_upright_whichever_way_is_tried_first(tmp_path: Path) -> None:
+    """Else its words would be learnt upside down, and every sheet read so."""
+    page = printed(tmp_path / "own.pdf", ACROSS)
+    laid = register(np.roll(find_cells(page), 2, axis=1), BallotForm("committee", (*cells_on(page),)))
+    assert laid
+    assert laid.to_page[0, 0] > 0

@@ -21,7 +21,8 @@ _REMARKED = regex(
     r"\s*(?:seats|entitled(?=.*(?:[改整正][为成到]|应为\d+\W*$))|present|voted|issued|collected)\s*=\s*(\d+)\s*[#＃](.+)"
 )
 _AMENDS = regex(
-    r"(?:[改减增整正][为成到]|^\W*(?:[应实][为是]|实际是?)|(?:还[差缺]|又[来到])[^\d\W]{0,6})\s?(\d+)(?![\d:：点时月年]|.*已)"
+    r"(?:[改减增整正][为成到]|^\W*(?:[应实][为是]|实际是?|实到(?=\d+\W*[先暂])|开箱数的?是)"
+    r"|(?:还[差缺]|又[来到])[^\d\W]{0,6})\s?(\d+)(?![\d:：点时月年]|.*已)"
 )
 _A_NUMBER = regex(r"\W*(\d+)")  # 61张, "61"
 _BEHIND_A_HASH = regex(  # the number may stand behind the words that ask for it

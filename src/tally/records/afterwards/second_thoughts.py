@@ -34,7 +34,7 @@ from tally.records.beside.other_folders import other_folders
 from tally.records.beside.other_results import counted_for_another_end
 from tally.records.beside.saved_early import saved_early
 from tally.records.beside.superseded import superseded
-from tally.records.beside.unread_rules import later_settings, noted_otherwise, unread_rules
+from tally.records.beside.unread_rules import later_settings, unread_rules
 from tally.records.beside.unused_ballots import MOST_BALLOTS, MOST_FILES, other_ballots, piles_of
 from tally.records.beside.workbooks import MOST_BYTES
 from tally.records.beside.written_tables import corrected_in_tables
@@ -83,8 +83,6 @@ def second_thoughts(
         lines = {one.found.values.get("line") for one in unfinished} - {None}
         problems = [one for one in problems if one.found.values.get("note") not in lines] + unfinished
         problems += (*without_effect(election, record), *unread_rules(election), *later_settings(election, problems))
-        quoted = [one.found for one in problems]
-        problems += (one for one in noted_otherwise(election) if one.found not in quoted)
         problems += barred_elsewhere(election, record, (*election.remarks, *problems))
         elected = {name_key(name) for contest in record["contests"] for name in contest["outcome"]["elected"]}
         problems += (*margin_in_doubt(election, asked_about=elected), *held_before(record, election.folder))

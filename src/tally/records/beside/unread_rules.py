@@ -1,4 +1,4 @@
-"""A local rule book, later settings or a comment on one, that lie in the folder and were not read (没有读的规则)."""
+"""A local rule book, or later settings, that lie in the folder and were not read (没有读的规则)."""
 
 from __future__ import annotations
 
@@ -14,8 +14,6 @@ from tally.records.beside.workbooks import MOST_BYTES
 
 _EXTENDS = regex(rb"(?m)^(\xef\xbb\xbf)?[ \t]*extends *=")
 _STAGE = regex(rb"(?m)^[ \t]*stage *= *\W+([a-z]+)")
-_COMMENTED = regex(r"(?m)^[ \t]*(?P<key>present|issued|collected) *= *(?P<set>\d{1,9})[ \t]*#(?P<note>.*)")
-_A_FIGURE = regex(r"(?:实到|实际|发出|收回|开箱|清点|数的|应[为是]|其实)[是为了有出:： ]{0,3}(\d{1,9})")
 _A_CONTEST = b"[[contest]]"
 
 
@@ -47,20 +45,6 @@ def later_settings(election: Election, said: Sequence[Problem]) -> Iterator[Prob
                     yield warning(
                         "T873", path.name, found, say("要照它计的，改在 {file} 里；不用的，移走", file=own.name)
                     )
-
-
-def noted_otherwise(election: Election) -> Iterator[Problem]:
-    """Warn of a comment behind a number of people or ballots that has a number near it, and none of the election's
-    own (T885): `present = 60  # 实到55，先照票数写`."""
-    figures = {election.attendance.entitled, election.attendance.present}
-    figures |= {number for one in election.contests for number in (one.printed, one.issued, one.collected)}
-    for file in (file.path for file in election.inputs if file.role == "election"):
-        with suppress(OSError):
-            for line in _COMMENTED.finditer((election.folder / file).read_text("utf-8", "replace")):
-                others = {*map(int, _A_FIGURE.findall(line["note"]))} - figures
-                if any(0 < 4 * abs(other - int(line["set"])) <= int(line["set"]) for other in others):
-                    found = say("这里写着“{note}”，计票时没有照它改", note=line["note"].strip()[:50])
-                    yield warning("T885", file, found, say("对照签了字的报告单，核对 {key}", key=line["key"]))
 
 
 def _stage(settings: bytes) -> bytes:

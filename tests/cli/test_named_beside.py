@@ -145,6 +145,7 @@ def test_the_terms_of_a_forms_question(note: str, quoted: bool, warned: bool, tm
         ("组织委员", "高山", "不再提名", "丙三"),
         ("丙三", "高山", "不再提名"),
         ("丙三三", "另有任用"),
+        ("丙三", "因" * 3000),  # read in every way that it can be cut, this would never end
         ("经办人：丙三", "退选"),
         ("丙三", "同意", 30, "不同意", 0),
         ("丙三", "不再提名为副镇长人选"),

@@ -43,7 +43,7 @@ def is_a_usual_paper(path: Path) -> bool:
     return _OTHER_PAPERS.search(path.stem) is not None and not bears_on_the_count(path.stem)
 
 
-def is_routine(path: Path) -> bool:
+def need_not_be_named(path: Path) -> bool:
     """Whether such a paper need not be named beside the result: neither its name nor its words take up a count."""
     if not is_a_usual_paper(path) or _OF_A_COUNT.search(path.stem):
         return False

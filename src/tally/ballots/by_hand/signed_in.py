@@ -13,6 +13,7 @@ from tally.sheets.grid import Grid
 _SIGNS_IN = regex("(是否)?(签到|到会|出席|签名|签字)(情况|状态|时间)?")
 _CAME = regex(r"[√✓✔○是1]|已?(签到?|到会?)|出席|[-/\d]{1,12}:\d\d(:\d\d)?")
 _ABSENT = regex("(因[病事公])?([请病事]假|缺席)|未到会?|[×否]")
+ANOTHER_SITTING = regex("预备会|[开闭]幕|培训|报到|讨论|座谈|演练|彩排|主席团|[上下]午|第.天|第.次(全体)?会议")
 _NO_ELECTOR = regex(r"列席|特邀|旁听|无选举权|预备党员")
 
 

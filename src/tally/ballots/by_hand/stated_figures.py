@@ -22,7 +22,7 @@ from tally.ballots.by_hand.other_present import (
     others_pass,
 )
 from tally.ballots.by_hand.results import REMEDY, all_approvals, is_read, surely_void
-from tally.ballots.by_hand.signed_in import signed_in
+from tally.ballots.by_hand.signed_in import ANOTHER_SITTING, signed_in
 from tally.ballots.by_hand.void import MORE_THAN_ISSUED, RECOUNT, perhaps_void
 from tally.ballots.headings import HEADER_WITHIN
 from tally.ballots.layouts.layout import kind_of
@@ -49,7 +49,6 @@ _OFFICE = regex("党委|纪委|副?书记")
 _PART = regex(r"[\d一二三四五六七八九十甲乙丙丁本该]号?(计票|小|代表)?[组团页摞]|会场|箱|支部|村|社区")
 _EARLIER = regex("预选|推荐|测评|上[届次]|第.轮|第.次投票|[示范样]例|模板")
 _LATER = regex("再次投票|重新投票|另行选举|补选")
-_ANOTHER_SITTING = regex("[开闭]幕|培训|报到|讨论|座谈|演练|彩排|主席团|[上下]午|第.天|第.次(全体)?会议")
 _LABELS, _LINES, _LONGEST = 40, 64, 200
 
 
@@ -231,7 +230,7 @@ def _stated(grid: Grid, election: Election) -> Iterator[Stated]:
         # A candidate has void votes of their own.
         yield from (one for one in found if not _EARLIER.search(one.whose) and not any(n in one.whose for n in names))
     for came, absent in () if "预备会" in title_of(grid) else signed_in(grid):
-        yield Stated("实到", came, "", absent=0 if _ANOTHER_SITTING.search(title_of(grid)) else absent)
+        yield Stated("实到", came, "", absent=0 if ANOTHER_SITTING.search(title_of(grid)) else absent)
 
 
 def _block(grid: Grid, row: int, election: Election) -> str:

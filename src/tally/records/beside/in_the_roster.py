@@ -8,20 +8,17 @@ from itertools import islice
 
 from tally.ballots.by_hand.labels import title_of
 from tally.ballots.by_hand.other_present import COUNT_HEADS
-from tally.ballots.by_hand.signed_in import not_on_leave, signed_in
+from tally.ballots.by_hand.signed_in import ANOTHER_SITTING, not_on_leave, signed_in
 from tally.ballots.by_hand.which_ballots import may_state, other_statements
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, warning
-from tally.domain.regex import regex
 from tally.folder.roster import ROSTER
 from tally.records.beside.tables import Piles, in_a_table
 from tally.records.beside.unused_ballots import MOST_FILES
 from tally.records.beside.workbooks import MOST_BYTES, too_wide
 from tally.sheets.grid import Grid
 from tally.sheets.workbook import open_workbook
-
-_ANOTHER_SITTING = regex("预备会|培训|报到|开幕")
 
 
 def in_the_roster(election: Election, ruled: Collection[str], counted: Piles) -> Iterator[Problem]:
@@ -39,7 +36,7 @@ def in_the_roster(election: Election, ruled: Collection[str], counted: Piles) ->
 def _fewer_present(grid: Grid, election: Election) -> Iterator[Problem]:
     """Warn where a list of nearly all has fewer people than are counted as present: then ballots are too many."""
     present = election.attendance.present or 0
-    whole = grid.rows > present and not _ANOTHER_SITTING.search(title_of(grid))  # else it is one delegation's
+    whole = grid.rows > present and not ANOTHER_SITTING.search(title_of(grid))  # else it is one delegation's
     for noted in (*(came for came, _ in signed_in(grid)), *not_on_leave(grid)) if whole else ():
         if 3 * present <= 4 * noted < 4 * present:
             found = say("照这里的签到、请假，实到至多{noted}名，计票按{present}名", noted=noted, present=present)

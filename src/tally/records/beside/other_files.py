@@ -57,14 +57,14 @@ def not_made_use_of(canvass: Canvass, said: Sequence[Problem], record: Record) -
         {*misnamed_workbooks(homes, read), *filter(_is_large, put_by_people(folder, homes, SHEETS))} - {*read, *files}
     )
     if files := _not_scanned([path for path in files if seen_from(path, folder) not in known], record, folder):
-        from tally.records.loose_texts import is_a_usual_paper, is_routine
+        from tally.records.loose_texts import is_a_usual_paper, need_not_be_named
 
         alike = Counter((path.parent, path.suffix) for path in files)  # those of a series are scans: they come last
         files.sort(key=lambda path: (is_a_usual_paper(path), alike[path.parent, path.suffix]))
         if files[_BOOKS // 2 :]:  # not all will be shown
             weights = {path: max(map(weight, _short_texts(path)), default=0) for path in files[:_MOST]}
             files.sort(key=lambda path: (-weights.get(path, 0), _OF_THE_COUNT.search(path.stem) is None))
-        told = (path for path in files[:_MOST] if path.suffix.lower() in SHEETS or not is_routine(path))
+        told = (path for path in files[:_MOST] if path.suffix.lower() in SHEETS or not need_not_be_named(path))
         if names := tuple(_named(path, folder) for path in told):
             yield Unused("", names, len(names) + len(files[_MOST:]), files=True)
 

@@ -6,7 +6,6 @@ import re
 from collections import Counter
 from collections.abc import Collection, Container, Iterable, Iterator, Mapping, Sequence
 from dataclasses import field
-from string import digits
 
 from tally.ballots.answers.same_second import Answer, answer_of, beyond_chance
 from tally.ballots.form_headings import ACCOUNT, NUMBERED, WHO, noted_columns
@@ -25,6 +24,7 @@ _ONLY_ELECTORS = say("不是选举人的票，不要录入；是选举人的，�
 # 138****1234 is somebody.
 _NOBODY = r"^(\W*|微信用户|无|没有|N/A|直接访问)$|匿名|[游访]客|未登录|空\W|^(?!1\d\d\*{4}\d{4}$).*\*|anonym"
 _SENDS = regex("提交|投票|微信|昵称|用户|手机|代表")  # 姓名 alone may head the candidates
+_STAFF = regex("[计唱]票[员人]|工作人员|管理员|秘书处|会务|测试")  # scrutineers are delegates
 _A_GUEST = regex("[游访]客|未登录")
 _NAMED, _MOST = 6, 20_000  # rows
 _FEW = 8  # one in so many answers
@@ -110,23 +110,34 @@ def _all_came_again(grid: Grid, who: Mapping[int, str], noted: Sequence[int]) ->
 
 
 def of_nobody(grid: Grid, roster: Container[str]) -> Iterator[Problem]:
-    """Warn of the few answers under 姓名 that bear no name (试一下, 计票员), or another answer's with a figure behind
-    it (T886). Their rows are named, and never what they say."""
+    """Warn of the few answers among names that bear none (试一下, 计票员), or another answer's with something before
+    or behind it (T886). Their rows are named, and never what they say."""
     for column, who in accounts(grid) if grid.rows <= _MOST else ():
-        names = {row: name_key(text) for row, text in who.items()} if "姓名" in grid.text(0, column) else {}
-        known = {*names.values()}
+        names = {row: name_key(text) for row, text in who.items()}
+        known, asked = {*names.values()}, "姓名" in grid.text(0, column)  # else a nickname is as good as a name
         odd = [
             grid.address(row)
-            for row, name in names.items()
-            if not (name in roster or is_like_a_name(name)) or (name != (bare := name.rstrip(digits)) and bare in known)
+            for row, name in (names.items() if asked or _are_names(known) else ())
+            if name not in roster
+            and (_STAFF.search(name) or _is_made_from(name, known) or (asked and not is_like_a_name(name)))
         ]
         if 0 < _FEW * len(odd) <= len(names):
             found = say(
-                "有{count}行的提交者不像姓名，或是别人的姓名加了数字，都已计入：{rows}",
+                "有{count}行的提交者不像姓名，或是别人的姓名添了字，都已计入：{rows}",
                 count=len(odd),
                 rows=(*odd[:_NAMED],),
             )
             yield warning("T886", grid.place(0, column), found, _ONLY_ELECTORS)
+
+
+def _is_made_from(name: str, known: Container[str]) -> bool:
+    """Whether a name is a `known` one with more. 王芳 and 王芳华 are two people.
+
+    >>> [_is_made_from(name, {"王芳", "唐永明"}) for name in ("王芳2", "东村唐永明", "王芳重投", "王芳华", "唐永明")]
+    [True, True, True, False, False]
+    """
+    parts = (part for size in range(2, min(len(name), _A_NAME + 1)) for part in (name[:size], name[-size:]))
+    return any(part in known and (len(name) > len(part) + 1 or name[len(part) :].isascii()) for part in parts)
 
 
 def senders_of(grid: Grid, contests: Iterable[str]) -> list[Senders]:

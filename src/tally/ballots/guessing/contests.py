@@ -184,7 +184,10 @@ def _has_votes_across(grid: Grid) -> bool:
     """Whether a tally sheet lies on its side: its 1 and 0 abstentions would pass for signs."""
     for row in range(min(grid.rows, _TITLES)):
         if [kind_of(grid.text(row + down, 0)) for down in (1, 2)] == ["approve", "oppose"] and grid.rows <= WITHIN:
-            people = [text for at, text in enumerate(grid.row_texts(row)) if grid.text(row + 1, at).isdecimal()]
+            heads = (
+                grid.text(row, at) or grid.text(max(row - 1, 0), at) for at in range(grid.columns)
+            )  # two rows high
+            people = [text for at, text in enumerate(heads) if grid.text(row + 1, at).isdecimal()]
             return 2 * sum(map(is_a_name, people)) > len(people)
     return False
 

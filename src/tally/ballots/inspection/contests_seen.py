@@ -32,6 +32,7 @@ _SOME_OF_IT = regex(  # a committee beside the name of a pile: 党委甲组, 纪
     r"^[党纪]工?委(委员|(?!委员))(?![会的候选人举票录入计登记统表单\W]*$|.*(另行|再|重|补选))|(?<=[组团箱场片点])\W?[党纪]工?委(委员)?"
 )
 _OTHER_BUSINESS = regex(r"(\w{0,4}(名册|[签报]到|联审|物资|分工)|工作人员|(举手)?表决|民主(测评|推荐))(情况)?[表单]?")
+_CORRECTIONS = regex("[更改订纠]正|勘误|修改|抽查|复核")  # sheets
 _FEWEST_OF_BOTH = 6  # seats: three and three
 _MOST_LISTS = 50  # different headings that are compared
 NAMED_ALWAYS = frozenset({"", "?", "？", "赞成", "不赞成", "弃权"})  # what a typist may write whatever the legend
@@ -112,6 +113,7 @@ def _of_the_vote(file: FileSeen) -> list[PartSeen]:
         if part.ballots
     ]
     found = [one for one in found if not _OTHER_BUSINESS.fullmatch(one[0])] or found
+    found = [(name, part) for name, part in found if not (_CORRECTIONS.search(name) and _is_of_some(part, found))]
     sheets = dict.fromkeys(name for name, _ in found)
     sums = {name for name in sheets if sums_up(name, [other for other in sheets if not is_sum(other)])}
     piles = [part for name, part in found if not (part.layout == "tally-sheet" and name in sums)]
@@ -121,6 +123,11 @@ def _of_the_vote(file: FileSeen) -> list[PartSeen]:
         if any(part is pile for pile in piles)
         or not any(_mostly_the_same(part.candidates, pile.candidates) for pile in piles)
     ]
+
+
+def _is_of_some(part: PartSeen, sheets: Sequence[tuple[str, PartSeen]]) -> bool:
+    """Whether a part has some of another's people, and nobody else."""
+    return any({*part.candidates} < {*other.candidates} for _, other in sheets)
 
 
 def _told_apart(parts: Sequence[tuple[str, PartSeen]]) -> list[PartSeen]:

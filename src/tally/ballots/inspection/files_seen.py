@@ -41,6 +41,7 @@ from tally.domain.frozen import frozen
 from tally.domain.legend import Legend, fold
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, place, refuse, warning
+from tally.domain.regex import regex
 from tally.sheets.formats.stored import StoredWorkbook
 from tally.sheets.grid import Grid, Texts
 from tally.sheets.parquet import COLUMNAR, ColumnFile, sha256_of
@@ -50,6 +51,7 @@ from tally.sheets.workbook import DELIMITED, Workbook, open_workbook
 
 MOST_SIGNS, SHOWN = 200, 40
 _TELLING = 20  # ballots
+_NUMBERED = regex(r"[(（]?\d{1,2}\D")  # a heading
 UNSAID = Method(Legend(approve=("",), oppose=(), abstain=()), writein_unmarked="approve")
 
 
@@ -76,6 +78,7 @@ class PartSeen:
     ordered: bool = False
     mentions: Mapping[str, int] = field(default_factory=dict)
     added: tuple[str, ...] = ()  # whose columns look like those of people written in
+    unnumbered: tuple[str, ...] = ()  # who come last, behind candidates with numbers
     by_exception: bool = False
     place: str = ""
 
@@ -262,7 +265,17 @@ def _part(part: Part, setting: Setting, *, guessed: bool) -> PartSeen:
     signs = _signs(read.batch, part.grid, part.contest)
     mentions = _mentions(read.batch, part.grid, part.contest) if guessed and layout in ("names", "long") else {}
     added = _added(read.batch, part.grid, part.contest) if guessed and layout == "matrix" else ()
-    return PartSeen(office, layout, profile, guessed, columns, ballots, signs, problems, mentions=mentions, added=added)
+    seen = PartSeen(office, layout, profile, guessed, columns, ballots, signs, problems, mentions=mentions, added=added)
+    return replace(seen, unnumbered=_unnumbered(part.grid, part.contest)) if guessed and layout == "matrix" else seen
+
+
+def _unnumbered(grid: Grid, contest: Contest) -> tuple[str, ...]:
+    """Return the last one or two candidates if their headings lack the number that all others' have."""
+    headings, _ = read_headings(grid, contest)
+    texts = [grid.text(headings.row, column).strip() for column in headings.candidates] if headings else []
+    numbered = len([*takewhile(_NUMBERED.match, texts)])
+    rest = contest.candidates[numbered:]
+    return tuple(who.name for who in rest) if len(rest) <= min(2, numbered // 2) else ()
 
 
 def _added(batch: Batch, grid: Grid, contest: Contest) -> tuple[str, ...]:

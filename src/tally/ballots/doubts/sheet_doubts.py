@@ -27,7 +27,7 @@ from tally.ballots.hand_spellings import ELECTED
 from tally.ballots.heaps.equal_ballots import left_empty
 from tally.ballots.layouts.forms.margins import from_its_headings
 from tally.ballots.layouts.layout import Part, Setting
-from tally.ballots.notes.in_names import in_brackets
+from tally.ballots.notes.in_names import unusual_names
 from tally.ballots.notes.other_occasion import of_guests
 from tally.ballots.notes.other_people import number_skipped, other_committee
 from tally.ballots.notes.own_words import called_opposed
@@ -131,7 +131,8 @@ def _left_unused(sheet: ReadSheet, piles: Sequence[Pile], reading: Reading, *, s
         reading.problems += ballots_left_over(sheet.whole, piles, layout, sheet.setting)
     if not any(one.code == "T882" for one in reading.problems[sheet.first_problem :]):
         reading.unused += painted_areas(sheet.whole)
-    reading.unused += in_brackets(sheet.grid, sheet.file.stem)
+    if not any(one.code == "T877" for one in reading.problems[sheet.first_problem :]):
+        reading.unused += unusual_names(sheet.grid, sheet.file.stem, names)
     if summed and piles and layout == "long":  # its column of names would pass for the list that has the votes
         reading.figures.append(without_ballots(sheet.whole, piles))
 

@@ -9,6 +9,7 @@ import numpy as np
 
 from tally.ballots.notes.unused import Unused, quoted_line
 from tally.ballots.remarks import says_faulty
+from tally.ballots.unfollowed.routine_words import is_routine
 from tally.ballots.unfollowed.unread_words import of_votes
 from tally.domain.election import Contest
 from tally.domain.message import say
@@ -22,6 +23,7 @@ _UNFINISHED = "(?<!没)有错|待改|还没[录改]|^(?!.*已).*([列行](对调
 _OF_A_PILE = regex(
     r"(?a:[\w\s.~-]*)号?|(?!.*[含不])(.{0,2}|.{1,5}[组团箱片村镇乡页版稿遍份日]|已核对|\d+选\d+|.{1,3}录入?|.*委员)"
 )
+_OF_A_TEAM = regex(r"([组团箱片村点场]|社区|\d)$")
 _LONGEST, _MOST = 20, 50  # characters of a remark; remarks that are looked at
 
 
@@ -32,10 +34,13 @@ def note_in_name(file: str, stem: str, contests: Sequence[Contest]) -> Iterator[
         yield warning("T885", file, found, say("对照这几张选票；录错的改正，没有错的不用改"))
 
 
-def in_brackets(grid: Grid, stem: str) -> Iterator[Unused]:
-    """Yield the names of a counted sheet and of its file where they have more in brackets than a team or a version."""
+def unusual_names(grid: Grid, stem: str, own: Sequence[str]) -> Iterator[Unused]:
+    """Yield the names of a counted sheet and of its file where they have more in brackets than a team or a version,
+    and the sheet's where it has other words than every count has, and the election's `own`: 落选, 初录."""
     for name in (stem, grid.sheet):
-        if any(not _OF_A_PILE.fullmatch(note) for note in NOTE.findall(name)):
+        bare = NOTE.sub("", name)
+        strange = name != stem and not (bare.isascii() or _OF_A_TEAM.search(bare) or is_routine(bare, own))
+        if strange or any(not _OF_A_PILE.fullmatch(note) for note in NOTE.findall(name)):
             yield Unused(grid.file, (quoted_line([name]),), 1)
 
 

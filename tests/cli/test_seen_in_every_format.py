@@ -58,6 +58,10 @@ def red_by_a_number_format(sheet: Worksheet) -> None:
         cell.number_format = "[Red]0;[Red]0;[Red]0;[Red]@"
 
 
+def red_beside_the_table(sheet: Worksheet) -> None:
+    sheet.cell(9, sheet.max_column + 1).fill = PatternFill("solid", fgColor="FFFF0000")
+
+
 def red_where(formula: str) -> Edit:
     rule = FormulaRule([formula], fill=PatternFill(bgColor="FFFF0000"))
     return lambda sheet: sheet.conditional_formatting.add("A2:G61", rule)
@@ -68,6 +72,7 @@ def red_where(formula: str) -> Edit:
     ("edit", "said"),
     [
         (a_cross_of_borders, True),
+        (red_beside_the_table, True),
         (a_space_shown_as_a_cross, True),
         pytest.param(crosses_on("FF000000"), True, id="black"),
         pytest.param(crosses_on("FFFFFF00"), False, id="yellow"),

@@ -84,6 +84,7 @@ class Person:
     in_towns: int | None = None
     notes: tuple[str, ...] = ()  # what may speak against this person where nothing reads it
     lacking_in: str = ""  # a sheet beside the roster that has most of the others
+    put_out: bool = False  # whether the line is grey or red, as few are
 
 
 @frozen

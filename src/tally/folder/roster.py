@@ -23,10 +23,11 @@ from tally.folder.people import read_people
 from tally.folder.team import DEPUTIES_SHEET, TEAM_SHEET, read_names, read_team
 from tally.names.brackets import describes
 from tally.names.namesakes import with_namesakes
-from tally.names.normalise import normalise
+from tally.names.normalise import Name, normalise
 from tally.rules.book import RuleBook
 from tally.rules.electors import Electors, electors
 from tally.settings.reader import Reader
+from tally.sheets.looks.colours import UNDRESSED, is_greyed, is_red
 from tally.sheets.table import Table
 from tally.sheets.workbook import Workbook, open_workbook
 
@@ -96,6 +97,7 @@ def read_roster(
     pointed, lost = footnotes(table, sheet.rows, others)
     problems += lost
     elsewhere, lacking = mentions(table, sheet.rows, others, day or reference), dict(left_out(sheet.rows, others))
+    greyed = _put_out(table, sheet.rows)
     for row, own, around, against in zip(sheet.rows, unread_notes(table, sheet.rows), pointed, elsewhere, strict=True):
         name, notes = normalise(row["name"]), (*around, *own)
         if row["measure"] in _NO_MEASURE:
@@ -104,7 +106,8 @@ def read_roster(
         notes += (name.note,) if speaks_against(name.note) or not describes(name.note) else ()
         notes = (*sorted(filter(puts_in_doubt, notes), key=denies, reverse=True),)
         notes = (*notes, *against) if any(map(denies, notes)) else (*against, *notes)  # the first is shown
-        person = _person(row, name.written, name.key, Cells(table, row, reference, problems), notes)
+        cells = Cells(table, row, reference, problems)
+        person = _person(row, name, cells, notes, lacking.get(row.number, ""), put_out=row.number in greyed)
         problems += _impossible(table, row, person, reference)
         note = Candidate(person.name, person.key, person.gender, person.ethnic_group).note
         status = person.status or book.statuses[0]
@@ -112,23 +115,32 @@ def read_roster(
         standing = Standing(person.name, reason, note, person.gender, person.ethnic_group, person.born, status)
         standings[person.key] = (*standings.get(person.key, ()), standing)
         labels.setdefault(person.key, []).append(row["distinction"] or name.note)
-        lines.append(replace(person, lacking_in=lacking[row.number]) if row.number in lacking else person)
+        lines.append(person)
     problems += _on_probation_by_date(table, sheet.rows, day or reference)
     people, unread = with_namesakes(standings, labels), tuple(other.sheet for other in others)
     return Roster(people, tuple(lines), electors(book, lines, kinds), tuple(problems), unread)
 
 
-def _person(row: Row, name: str, key: str, cells: Cells, notes: tuple[str, ...]) -> Person:
+def _put_out(table: Table, rows: Sequence[Row]) -> set[int]:
+    """Return the rows whose names are grey or red, unless so many are that these are stripes or delegations."""
+    dresses = {row.number: table.colours.get((row.number, row.columns["name"]), UNDRESSED) for row in rows}
+    found = {number for number, dress in dresses.items() if is_greyed(dress) or is_red(dress)}
+    return found if 4 * len(found) <= len(rows) else set()
+
+
+def _person(row: Row, name: Name, cells: Cells, notes: tuple[str, ...], lacking_in: str, *, put_out: bool) -> Person:
     texts = ("status", "measure", "delegation", "gender", "ethnic_group", "born", "excluded", "leave", "proxy", "post")
     return Person(
-        name=name,
-        key=key,
+        name=name.written,
+        key=name.key,
         **{column: row[column] for column in texts},
         birth=cells.month("born", only_printed=True),
         party_age=cells.served("party_age", later=True),
         in_post=cells.served("in_post"),
         in_towns=cells.served("in_towns"),
         notes=notes,
+        lacking_in=lacking_in,
+        put_out=put_out,
     )
 
 

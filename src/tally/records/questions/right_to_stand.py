@@ -15,6 +15,7 @@ from tally.rules.officers import each_of
 from tally.rules.struck_out import elected_before, is_confirmed, same_body
 
 _PROBATION = range(12)  # months in the Party
+_IF_IT_BARS = say("关系到被选举权的，写进“身份”或“处分或措施”一列，再计票；无关的，不用改")
 
 
 def right_to_stand(canvass: Canvass) -> Iterator[Problem]:
@@ -62,6 +63,7 @@ def _noted_on_the_roster(canvass: Canvass) -> Iterator[Problem]:
     is a full member as it does of the rest (T279)."""
     elected = {name_key(who) for result in canvass.results for who in _elected(result)}
     people = canvass.election.people or ()
+    printed = {who.key for contest in canvass.election.contests for who in contest.candidates}  # often set off in red
     full = sum(person.status == PARTY_STATUSES[0] for person in people)
     for person in (person for person in people if person.key in elected):
         if not person.status and (2 * full > len(people) or person.party_age in _PROBATION):
@@ -69,8 +71,10 @@ def _noted_on_the_roster(canvass: Canvass) -> Iterator[Problem]:
             yield warning("T279", ROSTER, found, say("核对以后填上“身份”，再计票"))
         elif person.notes:
             found = say("{name}当选；名册里还写着“{note}”，没有读入", name=person.name, note=person.notes[0][:40])
-            remedy = say("关系到被选举权的，写进“身份”或“处分或措施”一列，再计票；无关的，不用改")
-            yield warning("T279", ROSTER, found, remedy)
+            yield warning("T279", ROSTER, found, _IF_IT_BARS)
+        elif person.put_out and person.key not in printed:
+            found = say("另选他人{name}当选；名册里这一行涂成了灰色或红色，颜色没有读入", name=person.name)
+            yield warning("T279", ROSTER, found, _IF_IT_BARS)
         elif person.lacking_in:
             found = say("{name}当选；名册里的另一张表“{sheet}”没有这个人", name=person.name, sheet=person.lacking_in)
             yield warning(

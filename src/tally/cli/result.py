@@ -10,7 +10,7 @@ import typer
 
 from tally.cli.console import Console
 from tally.domain.message import Message, say
-from tally.domain.problem import Problem, Severity
+from tally.domain.problem import Problem, Severity, place
 
 if TYPE_CHECKING:
     from tally.ballots.notes.unused import Unused
@@ -94,9 +94,11 @@ def show_unused(console: Console, unused: Iterable[Unused]) -> None:
 def show_beside_lists(console: Console, election: Election) -> None:
     """Put what else the candidate lists hold before whoever proves a margin with them. Most hold nothing else, and
     then no array library is loaded."""
+    from tally.folder.further_sheets import sheets_of_lists
     from tally.folder.set_apart import set_apart, sheets_passed_over
 
     with_lines = {one.place.rpartition(" › ")[0] for one in election.remarks if one.code in ("T254", "T258")}
+    with_lines |= {place(table.file, table.sheet) for table in sheets_of_lists(election) if table.margins}
     remarks = (who.remark for contest in election.contests for who in contest.candidates)
     if with_lines or any(remarks) or any(set_apart(election)) or sheets_passed_over(election):
         from tally.ballots.notes.beside_lists import beside_lists

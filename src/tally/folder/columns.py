@@ -99,7 +99,7 @@ def read_rows(table: Table, columns: Sequence[Column]) -> Rows:
             values = {key: spanning.get(key, {}).get(number, table.text(number, at)) for key, at in places.items()}
             rows.append(Row(number, values, places))
     problems += misleading(table, table.untrusted, [row.number for row in rows], [*places.values()])
-    problems += noted(table)
+    problems += noted(table, of_people=columns[0].key == "name")
     return Rows(tuple(rows), (*problems, *_left_out(table, notes)), header, places)
 
 

@@ -116,6 +116,7 @@ class Table:
     hidden_rows: frozenset[int] = frozenset()
     colours: Mapping[tuple[int, int], tuple[int | None, int | None]] = field(default_factory=dict)
     merged: tuple[Area, ...] = ()
+    margins: tuple[str, ...] = ()  # the words of its pages' headers and footers
     visible: bool = True
 
     def merged_down(self, column: int, first_row: int) -> dict[int, str]:

@@ -103,6 +103,7 @@ def table_as_seen(file: str, sheet: str, rows: tuple[tuple[str, ...], ...], scan
             frozenset(scan.hidden_rows),
             scan.colours,
             (*scan.merged,),
+            (*scan.margins,),
         )
     from tally.sheets.grid import grid_of_rows
 
@@ -118,4 +119,5 @@ def table_as_seen(file: str, sheet: str, rows: tuple[tuple[str, ...], ...], scan
         grid.hidden_rows,
         unstressed(grid.colours),
         grid.merged,
+        grid.margins,
     )

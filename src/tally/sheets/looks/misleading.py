@@ -86,7 +86,7 @@ def misleading(
     return problems + ([_perhaps(sheet, *perhaps[0], len(perhaps))] if perhaps else [])
 
 
-def noted(sheet: Sheet) -> list[Problem]:
+def noted(sheet: Sheet, *, of_people: bool = False) -> list[Problem]:
     """Warn of what lies over a sheet's cells, which nobody reads: T807 comments, T808 shapes and pictures."""
     problems = []
     if sheet.comments:
@@ -98,6 +98,7 @@ def noted(sheet: Sheet) -> list[Problem]:
             first += (say("另有{count}种说法，都要看（加 --verbose）", count=len(rest)),)
         found = say("有{count}格有批注，没有读入：{notes}", count=len(cells), notes=first)
         remedy = say("批注若说到这张票怎样算，写进备注或整票无效一列")
+        remedy = say("批注若说到谁该在名单上，照它改名单；无关的，不用改") if of_people else remedy
         problems.append(warning("T807", sheet.place(*cells[0][0]), found, remedy))
         problems += (info("T807", sheet.place(*cells[0][0]), say("还写着{note}", note=note)) for note in rest[:_LISTED])
         if len(cells) > len(notes):  # a comment that stands in many cells is quoted once

@@ -1,0 +1,105 @@
+"""What sets a sender, a heading, a line of the roster or a sheet apart from its like reaches the screen."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from random import Random
+
+import pytest
+from openpyxl import load_workbook
+from openpyxl.comments import Comment
+from openpyxl.styles import PatternFill
+
+from building import NAMES, TEN, a_folder, a_whole_folder, a_workbook, ballot_rows
+from running import tally
+
+DELEGATES = [family + given for family in "刘杨黄徐朱高" for given in ("建华", "志平", "永明", "海英", "芳")]
+PEOPLE = ("王小满", "周谷雨", "马立春", "何秋分", "钱夏至")
+
+
+@pytest.mark.parametrize(
+    ("sender", "asked"),
+    [
+        ("刘永明2", True),
+        ("东村刘永明", True),
+        ("刘芳东村", True),
+        ("计票员宋国强", True),
+        ("刘芳华", False),
+        ("雨", False),
+    ],
+)
+def test_a_sender_made_from_another(sender: str, asked: bool, tmp_path: Path) -> None:
+    chance = Random(1)
+    head = ("序号", "提交答卷时间", "提交者", "党委委员（请选择赞成的候选人）")
+    rows = [
+        (at, f"2026/12/19 10:{at:02}:07", who, "┋".join(chance.sample(PEOPLE[:4], 3)))
+        for at, who in enumerate([*DELEGATES, sender], 1)
+    ]
+    a_workbook(tmp_path / "form.xlsx", {"Sheet1": [head, *rows]})
+    run = tally("count", "form.xlsx", "--seats", "3", cwd=tmp_path)
+    assert (run.status, "添了字，都已计入：32行" in run.err) == (0, asked), run.err
+
+
+@pytest.mark.parametrize(("numbered", "asked"), [(4, True), (5, False), (0, False)])
+def test_a_last_heading_without_a_number(numbered: int, asked: bool, tmp_path: Path) -> None:
+    head = ("票号", *(f"{at}.{name}" if at <= numbered else name for at, name in enumerate(PEOPLE, 1)))
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": ballot_rows(["○○○○×", "○○○×○", "○×○○○"], head)})
+    run = tally("count", "b.xlsx", "--seats", "4", cwd=tmp_path)
+    assert (run.status in (0, 3), "最后的“钱夏至”没有" in run.err) == (True, asked), run.err
+
+
+@pytest.mark.parametrize(
+    ("rows", "colour", "asked"),
+    [((6,), "BFBFBF", True), ((6,), "FF0000", True), ((6,), "DDEBF7", False), (range(2, 32, 2), "BFBFBF", False)],
+)
+def test_somebody_written_in_whom_the_roster_has_in_grey(rows: range, colour: str, asked: bool, tmp_path: Path) -> None:
+    a_whole_folder(tmp_path, [(*"○○××", "钱夏至", "○")] * 24 + ["○○○×"] * 11)
+    listed = [(name, "正式党员") for name in (*NAMES, "钱夏至", *DELEGATES)]
+    book = load_workbook(a_workbook(tmp_path / "roster.xlsx", {"名册": [("姓名", "身份"), *listed]}))
+    for cell in (cell for row in rows for cell in book["名册"][row]):
+        cell.fill = PatternFill("solid", fgColor=colour)
+    book.save(tmp_path / "roster.xlsx")
+    run = tally("count", "ballots.xlsx", cwd=tmp_path)
+    assert (run.status, "另选他人钱夏至当选；名册里这一行" in run.err) == (0, asked), run.err
+
+
+@pytest.mark.parametrize(
+    ("sheet", "shown"),
+    [("落选", True), ("未改", True), ("Sheet1", False), ("党委选票", False), ("东村", False), ("机关一组", False)],
+)
+def test_what_a_counted_sheet_is_called(sheet: str, shown: bool, tmp_path: Path) -> None:
+    a_workbook(a_folder(tmp_path) / "ballots.xlsx", {sheet: ballot_rows(TEN)})
+    run = tally("count", "ballots.xlsx", cwd=tmp_path)
+    assert (run.status, f"ballots.xlsx：“{sheet}”" in run.account) == (0, shown), run.account
+
+
+@pytest.mark.parametrize(("footer", "shown"), [("四号会前换掉", True), ("第&P页 共&N页", False)])
+def test_the_footer_of_a_list(footer: str, shown: bool, tmp_path: Path) -> None:
+    book = load_workbook(path := a_folder(tmp_path) / "candidates.xlsx")
+    book["党委委员"].oddFooter.center.text = footer
+    book.save(path)
+    run = tally("verify-margin", cwd=tmp_path)
+    assert ("名单里另外写着" in run.account + run.err, footer in run.account + run.err) == (shown, shown)
+
+
+def test_a_comment_in_a_list_is_not_about_a_ballot(tmp_path: Path) -> None:
+    book = load_workbook(path := a_folder(tmp_path) / "candidates.xlsx")
+    book["党委委员"]["A5"].comment = Comment("部里还没有回话", "秘书处")
+    book.save(path)
+    said = tally("verify-margin", cwd=tmp_path).err
+    assert ("T807" in said, "整票无效" in said) == (True, False)
+
+
+def test_a_sheet_of_corrections_is_no_further_contest(tmp_path: Path) -> None:
+    corrections = [("票号", *NAMES[2:]), (2, "×", "○"), (5, "×", "○")]
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": ballot_rows(TEN), "更正": corrections})
+    run = tally("count", "b.xlsx", "--seats", "3", cwd=tmp_path)
+    assert ("b.xlsx › 更正" in run.err, "T125" in run.err) == (True, False), run.err
+
+
+def test_figures_on_their_side_under_two_rows_of_headings(tmp_path: Path) -> None:
+    head = [("领回", 60, "有效", 60, "无效", 0), ("候选人", *PEOPLE[:4], "另选他人"), (*[""] * 5, PEOPLE[4])]
+    figures = [("赞成", 50, 45, 30, 12, 38), ("不赞成", 10, 15, 30, 48), ("弃权", 0, 0, 0, 0)]
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": [*head, *figures]})
+    said = tally("count", "b.xlsx", "--seats", "3", cwd=tmp_path).err
+    assert ("T353" in said, "没有候选人" in said) == (True, False), said

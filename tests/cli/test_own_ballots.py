@@ -60,6 +60,7 @@ def down(headings: Sequence[str], names: Sequence[str] = FOUR) -> Rows:
     return [headings, *([name if one == "姓名" else filled.get(one, "") for one in headings] for name in names)]
 
 
+EMPTY, THREE = [""] * 4, down(["姓名", "赞成", "不赞成", "弃权"])
 ACROSS = [["符号", *[""] * 5], ["姓名", *FOUR, ""]]
 
 
@@ -77,6 +78,15 @@ ACROSS = [["符号", *[""] * 5], ["姓名", *FOUR, ""]]
         (down(["姓名", "是否同意", "意见"]), [(1, 1)], "○_____"),
         (ACROSS[::-1], [(1, 1), (1, 5)], "○___?○"),
         ([*down(["序号", "符号", "姓名"]), ["另选他人", "", ""]], [(5, 1)], "____?○"),
+        (down(["姓名", "符号", "另选人姓名", "符号"]), [(1, 1), (1, 3)], "○___?○"),
+        ([*down(["姓名", "符号"]), ["", ""], ["", ""]], [(5, 1)], "____?○"),
+        ([["符号", *EMPTY], ["候选人", *FOUR[::-1]], ["符号", *EMPTY], ["另选人", *EMPTY]], [(0, 1), (2, 1)], "___○?○"),
+        ([["", *EMPTY], ["候选人", *FOUR], ["符号", *EMPTY], ["另选人", *EMPTY]], [(0, 1)], "○_____"),
+        ([["姓名", *FOUR], ["符号", *EMPTY], ["符号", *EMPTY], ["另选人姓名", *EMPTY]], [(2, 1)], "____?○"),
+        ([["符号", *EMPTY], ["姓名", *FOUR], ["另选人姓名", *EMPTY], ["符号", *EMPTY]], [(3, 1)], "____?○"),
+        ([THREE[0], ["样例", "○", "×", "△"], *THREE[1:]], [(2, 1), (3, 2)], "○?____"),
+        (down(["姓名", "符号"], ["#box(width: 24mm)[王#h(1fr)小#h(1fr)满]", *FOUR[1:]]), [(1, 1)], "○_____"),
+        (down(["姓名", "赞同", "不赞同"]), [(1, 1), (2, 2)], "○?____"),
     ],
 )
 def test_boxes_by_their_headings(rows: Rows, circles: Cells, signs: str, tmp_path: Path) -> None:
@@ -95,6 +105,9 @@ def test_either_way_up(turn: int, blank_turn: int | None, tmp_path: Path) -> Non
     [
         (down(["姓名", "不赞成"]), None),
         (down(["姓名", "赞成", "不赞成"]), 0),
+        (down(["姓名", "是", "否"]), None),
+        ([["姓名", *FOUR], ["赞成", *EMPTY], ["不赞成", *EMPTY]], 0),
+        ([["", *EMPTY], ["候选人", *FOUR]], 0),
         ([["姓名", *FOUR], *([answer, "", "", "", ""] for answer in ("赞成", "不赞成", "弃权"))], 0),
     ],
 )

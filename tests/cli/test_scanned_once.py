@@ -246,3 +246,31 @@ def test_one_file_read_into_two_workbooks(town: Path) -> None:
     assert codes(tally("scan", "a.pdf", "b.pdf", "--out", "复扫.xlsx", "--json", cwd=town)) == ["T833"]
     edit_settings(town, ("[[contest]]", '[input]\nnumbering = "per-file"\n[[contest]]'))
     assert "T834" in tally("count", WORKBOOK, "复扫.xlsx", cwd=town).err
+
+
+@pytest.mark.parametrize(("old", "new"), [("seats = 3", "seats = 2"), ('"official"', '"rehearsal"')])
+def test_the_code_is_read_where_it_stands_below_the_tables(old: str, new: str, town: Path) -> None:
+    edit_settings(town, ("writein_boxes = 1", "writein_boxes = 0"), ("[attendance]", 'mode = "official"\n[attendance]'))
+    ours = sheets(town, [1, 2])
+    edit_settings(town, (old, new))
+    theirs = sheets(town, [3])
+    edit_settings(town, (new, old))
+    assert scan(town, "a.pdf", [*ours, *theirs]).json["aside"] == 1
+
+
+@pytest.mark.parametrize(
+    ("cells", "said"),
+    [
+        ({}, []),
+        ({"C2": "〇"}, []),
+        ({"E3": None, "F3": "○"}, ["票号2的符号与扫描读到的不同，按表里现在的计"]),
+        ({"B5": "补1"}, ["有1张票不是扫描读出的，只录入了一遍；文书上仍写“机器识别”"]),
+    ],
+)
+def test_what_people_did_to_the_rows_of_a_scan(cells: dict[str, str | None], said: list[str], town: Path) -> None:
+    scan(town, "a.pdf", sheets(town, range(4)))
+    with edited(town) as book:
+        for cell, sign in cells.items():
+            book["党委委员"][cell] = sign
+    told = tally("count", WORKBOOK, cwd=town).err
+    assert (told.count("T834"), [one for one in said if one not in told]) == (len(said), []), told

@@ -6,9 +6,8 @@ An office's own ballot may have the names in another order than the list, in two
 from __future__ import annotations
 
 from collections.abc import Container, Iterator, Mapping, Sequence
-from dataclasses import field
+from dataclasses import field, replace
 from itertools import takewhile
-from pathlib import Path
 from typing import TYPE_CHECKING
 
 from tally.domain.election import Contest
@@ -17,6 +16,7 @@ from tally.domain.regex import regex
 from tally.names.namesakes import keys_of
 from tally.names.normalise import find_person, has_chinese
 from tally.scanning.form import A4, SAME, SIDES, FormCell
+from tally.scanning.pages import PageAt
 from tally.scanning.table_cells import LOOKS, find_cells
 
 if TYPE_CHECKING:
@@ -25,8 +25,9 @@ if TYPE_CHECKING:
 Texts = Mapping[FormCell, str]
 _SEATS = regex(r"应选\D{0,6}?(\d{1,3})[名人]")
 _HEADING = regex("另选|其他|候选|姓名|符号|序号|赞成|同意|反对|弃权|备注|意见|说明")
-_ANSWERS = (regex("(?<![不否])(赞成|同意)"), regex("不赞成|不同意|反对"), regex("弃权"))
+_ANSWERS = (regex("(?<![不否])(赞[成同]|同意)"), regex("不赞[成同]|不同意|反对"), regex("弃权"))
 _ANY_SIGN, _NO_SIGN = regex("符号|[画划]票|是否(赞成|同意)"), regex("备注|另选|其[他它]|建议")  # in a heading
+_A_SPECIMEN = regex(r"\W*[请用画划打填]{0,2}\W*[圈勾钩叉〇OXx]?\W*|.?[不留][画划填空].{0,3}")
 _GAP = 4  # millimetres between two tables that are read as one
 
 
@@ -34,24 +35,25 @@ _GAP = 4  # millimetres between two tables that are read as one
 class Named:
     """The `boxes` of the candidates whose names were found, by place in the list, and those of `strangers`, by what is
     printed beside them. Several boxes of one person stand for 赞成, 不赞成 and 弃权, in this order. `names` has for
-    each first box the cell of its name."""
+    each first box the cell of its name; `headings` has those of all empty cells."""
 
     boxes: Mapping[int, tuple[FormCell, ...]]
     strangers: Mapping[str, tuple[FormCell, ...]]
     names: Mapping[FormCell, FormCell] = field(default_factory=dict)
+    headings: Texts = field(default_factory=dict)
 
 
 class NoBoxesError(Exception):
     """The names can be read, and no side of them has boxes that all are to mark alike."""
 
 
-def texts_of(file: Path, picture: Image, cells: Sequence[FormCell]) -> Texts:
-    """Return what stands in the printed cells of a PDF's first page, without spaces; nothing of other files."""
+def texts_of(at: PageAt, picture: Image, cells: Sequence[FormCell]) -> Texts:
+    """Return what stands in the cells of a PDF's page, without spaces; nothing of other files."""
     import pypdfium2
 
-    if file.suffix.lower() != ".pdf" or not cells:
+    if not _is_pdf(at) or not cells:
         return {}
-    page = pypdfium2.PdfDocument(file)[0]
+    page = pypdfium2.PdfDocument(at.file)[at.number - 1]
     left, _, _, top = page.get_bbox()
     points = max(page.get_size()) / A4  # a millimetre
     x, y = find_cells(picture, *LOOKS[1]).min(axis=(0, 1)) * A4 / max(picture.size)
@@ -62,24 +64,39 @@ def texts_of(file: Path, picture: Image, cells: Sequence[FormCell]) -> Texts:
         up = [top - (y + edge) * points for edge in (cell.bottom - 0.5, cell.top + 0.5)]
         return "".join(words.get_text_bounded(across[0], up[0], across[1], up[1]).split())
 
-    return {} if page.get_rotation() else {cell: text(cell) for cell in cells if cell.printed}
+    found = {} if page.get_rotation() else {cell: text(cell) for cell in cells}
+    # The characters of a name that is spread over its cell stand at the edges, where no ink is looked for.
+    return {replace(cell, printed=True): said for cell, said in found.items() if cell.printed or has_chinese(said)}
 
 
-def seats_printed(file: Path) -> list[int]:
-    """Return how many are to be elected, wherever the first page of a PDF says so."""
+def words_on(at: PageAt) -> str:
+    """Return all that a page of a PDF says, without spaces; nothing of other files."""
     import pypdfium2
 
-    text = pypdfium2.PdfDocument(file)[0].get_textpage().get_text_range() if file.suffix.lower() == ".pdf" else ""
-    return [int(number) for number in _SEATS.findall("".join(text.split()))]
+    text = pypdfium2.PdfDocument(at.file)[at.number - 1].get_textpage().get_text_range() if _is_pdf(at) else ""
+    return "".join(text.split())
+
+
+def _is_pdf(at: PageAt) -> bool:
+    return at.file.suffix.lower() == ".pdf"
+
+
+def seats_printed(at: PageAt) -> list[int]:
+    """Return how many are to be elected, wherever a page of a PDF says so."""
+    return [int(number) for number in _SEATS.findall(words_on(at))]
+
+
+def people_in(texts: Texts, contest: Contest) -> dict[FormCell, int]:
+    """Return the cells that hold a candidate's name, each with that one's place in the list."""
+    keys = keys_of(contest.candidates)
+    return {cell: at for cell, text in texts.items() if (at := _person(text, keys)) is not None}
 
 
 def named(cells: Sequence[FormCell], texts: Texts, contest: Contest) -> Named | None:
-    """Return the boxes beside the names; None where there is no text, a name stands twice, or two sides have them.
-
-    Raises `NoBoxesError` where none has.
+    """Return the boxes beside the names; None where there is no text, a name stands twice, or two sides have them
+    and the order is the list's. Raises `NoBoxesError` where none has, or two and the order is another.
     """
-    keys = keys_of(contest.candidates)
-    names = {cell: at for cell, text in texts.items() if (at := _person(text, keys)) is not None}
+    names = people_in(texts, contest)
     if not names:
         return Named({}, {}) if 2 * sum(map(has_chinese, texts.values())) > len(texts) else None
     ranks = {}
@@ -87,12 +104,15 @@ def named(cells: Sequence[FormCell], texts: Texts, contest: Contest) -> Named | 
         boxes = {cell: _boxes(_beside(cell, cells, names, side), side, texts) for cell in names}
         if len({*map(len, boxes.values())}) == 1 and all(boxes.values()):
             first, (box, *_) = next(iter(boxes.items()))
-            ranks[side] = (_follows(first, box, side), _is_headed(box, side, texts))
+            own = not any(_is_another_s([*_beside(cell, cells, names, side)], side, texts) for cell in names)
+            ranks[side] = (own, _follows(first, box, side), _is_headed(box, side, texts))
     if not ranks:
         raise NoBoxesError
     side, *others = (side for side, rank in ranks.items() if rank == max(ranks.values()))
-    if others or len({*names.values()}) < len(names):
+    if len({*names.values()}) < len(names) or (others and [*names.values()] == sorted(names.values())):
         return None
+    if others:
+        raise NoBoxesError
     in_line = (cell for cell in texts if cell not in names and _in_line(cell, names, side))
     people = (*names, *(cell for cell in in_line if has_chinese(texts[cell]) and not _HEADING.search(texts[cell])))
     boxes = {cell: found for cell in people if (found := _boxes(_beside(cell, cells, people, side), side, texts))}
@@ -100,6 +120,7 @@ def named(cells: Sequence[FormCell], texts: Texts, contest: Contest) -> Named | 
         {at: boxes[cell] for cell, at in names.items() if cell in boxes},
         {texts[cell]: found for cell, found in boxes.items() if cell not in names},
         {found[0]: cell for cell, found in boxes.items()},
+        {cell: _heading(cell, side, texts) for cell in cells if not cell.printed},
     )
 
 
@@ -123,6 +144,11 @@ def _follows(cell: FormCell, one: FormCell, side: int) -> bool:
     return gap < _GAP and max(edges) < SAME
 
 
+def _is_another_s(line: Sequence[FormCell], side: int, texts: Texts) -> bool:
+    """Whether the one box beside a name is also the only one of a place for another person, which lies beyond it."""
+    return len(line) == 2 and not line[1].printed and "另选" in _heading(line[1], side, texts)
+
+
 def _boxes(beside: Iterator[FormCell], side: int, texts: Texts) -> tuple[FormCell, ...]:
     """Return those that are marked: one for each answer, else the first that is headed for any sign, else the one next
     to the name."""
@@ -130,10 +156,14 @@ def _boxes(beside: Iterator[FormCell], side: int, texts: Texts) -> tuple[FormCel
     headings = {cell: _heading(cell, side, texts) for cell in line if not cell.printed}
     answers = {cell: _answers(text) for cell, text in headings.items() if not _NO_SIGN.search(text)}
     approve, oppose, abstain = ((*(cell for cell, some in answers.items() if some == [at]),)[:1] for at in range(3))
-    if approve or oppose:
-        return approve and (*approve, *oppose, *(abstain if oppose else ()))
     signs = [cell for cell, some in answers.items() if some[1:] or _ANY_SIGN.search(headings[cell])]
-    return (*(signs or [cell for cell in line[:1] if cell in answers]),)[:1]
+    if approve or oppose:
+        found = approve and (*approve, *oppose, *(abstain if oppose else ()))
+    else:
+        found = (*(signs or [cell for cell in line[:1] if cell in answers]),)[:1]
+    # 是 and 否: what stands in the second would be lost.
+    behind = (cell for cell in answers if len(found) == 1 and not signs and _follows(found[0], cell, side))
+    return () if any(headings[cell] and not _HEADING.search(headings[cell]) for cell in behind) else found
 
 
 def _answers(heading: str) -> list[int]:
@@ -147,12 +177,13 @@ def _answers(heading: str) -> list[int]:
 
 def _heading(box: FormCell, side: int, texts: Texts) -> str:
     """Return the words at the beginning of a box's row; where names stand beside boxes, the nearest above it. Those
-    over several columns are not its own."""
+    over several columns are not its own, and a specimen sign gives way to the heading over it."""
     if side < 2:
         abreast = (one for one in texts if max(abs(one.top - box.top), abs(one.bottom - box.bottom)) < SAME)
         return next((texts[one] for one in abreast if one.left < box.left), "")
-    above = (one for one in reversed([*texts]) if max(abs(one.left - box.left), abs(one.right - box.right)) < SAME)
-    return next((texts[one] for one in above if one.top < box.top), "")
+    over = (one for one in reversed([*texts]) if max(abs(one.left - box.left), abs(one.right - box.right)) < SAME)
+    above = [texts[one] for one in over if one.top < box.top]
+    return next((text for text in above if not _A_SPECIMEN.fullmatch(text)), "".join(above[:1]))
 
 
 def _is_headed(box: FormCell, side: int, texts: Texts) -> bool:

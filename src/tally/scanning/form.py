@@ -38,6 +38,7 @@ class FormCell:
     printed: bool = False
     name_of: str = ""
     answer: int = 0  # where several boxes of one column stand in another order
+    foreign: bool = False  # whether it is of another contest that is printed on the same page
 
 
 # Where a box may stand, seen from its name: how far their edges are apart if it does.
@@ -52,10 +53,12 @@ _RIGHT = 2
 
 @frozen
 class Words:
-    """What is printed in the cells of a form, one picture each, and how far down from the tables its words go (mm)."""
+    """What is printed in the cells of a form, one picture each, and how far down from the tables its words go (mm),
+    and which `strips` of that stretch have any."""
 
     cells: tuple[Array, ...]
     below: float
+    strips: tuple[int, ...] = ()
 
 
 @frozen
@@ -73,7 +76,7 @@ class Bare:
 class BallotForm:
     """The form of one contest's ballot; `code` is what its QR code says, empty where the form is not ours;
     `words` what is printed beside the boxes; `by_column` the signs that belong under 赞成, 不赞成 and 弃权;
-    `prints` its names as `name_prints` has them."""
+    `prints` its names as `name_prints` has them; `beside` the contest on whose page it is printed."""
 
     contest: str
     cells: tuple[FormCell, ...]
@@ -82,6 +85,7 @@ class BallotForm:
     by_column: tuple[tuple[str, ...], ...] = ((), (), ())
     bare: Bare | None = None
     prints: Array | None = None
+    beside: str = ""
 
     @property
     def boxes(self) -> dict[str, tuple[FormCell, ...]]:
@@ -101,7 +105,7 @@ class BallotForm:
             cell: place.box.removesuffix(SIGN)
             for cell in self.cells
             for place in last.values()
-            if not cell.box
+            if not (cell.box or cell.foreign)
             and touches(place, cell, _RIGHT)
             and cell.right - place.right < place.right - place.left + SAME
         }

@@ -23,6 +23,8 @@ _ROOM = 20  # pixels round a name
 _SIZE = (42, 14)  # pixels of a name, whatever its own size
 SAME_NAME, OTHER_NAME = 0.5, 0.3  # how alike one name is at least, in another face too, and two names are at most
 NOT_EVEN_SHIFTED = 0.45  # how alike two names are at most where one is shifted to fit the other
+SAME_PRINT = 0.75  # how alike one name is then at least, in the same face
+_UPRIGHT = 1.5  # times as high as wide: a name that is written from the top down
 _SHIFT = 2  # pixels: another face has its weight elsewhere, and a name is placed by that
 
 
@@ -49,10 +51,15 @@ def likeness(seen: Array | None, wanted: Array | None) -> Likeness:
     if seen is None or wanted is None or not wanted.any():
         return Likeness()
     alike = seen @ wanted.T
-    own, best = np.diag(alike), alike.max(axis=1)
-    moved = int(((best > SAME_NAME) & (best - own > OTHER_NAME)).sum()) > 1
-    nearest = np.max([(np.roll(seen, by, axis=1) * wanted).sum(axis=1) for by in range(-_SHIFT, _SHIFT + 1)], axis=0)
-    return Likeness(tuple(own.tolist()), moved, tuple(nearest.tolist()))
+    nearest = np.max([np.roll(seen, by, axis=1) @ wanted.T for by in range(-_SHIFT, _SHIFT + 1)], axis=0)
+    moved = _are_moved(alike, SAME_NAME) or _are_moved(nearest, SAME_PRINT)
+    return Likeness(tuple(np.diag(alike).tolist()), moved, tuple(np.diag(nearest).tolist()))
+
+
+def _are_moved(alike: Array, least: float) -> bool:
+    """Whether several names are at `least` so like others, and much less like their own."""
+    best = alike.max(axis=1)
+    return int(((best > least) & (best - alike.diagonal() > OTHER_NAME)).sum()) > 1
 
 
 def name_prints(sheet: FlatSheet, form: BallotForm) -> Array:
@@ -72,6 +79,9 @@ def _print(ink: Array) -> Array:
     from PIL import Image, ImageFilter
 
     inked = ink > 0.45 * ink.max(initial=0.2)
+    high, wide = (np.ptp(np.flatnonzero(inked.sum(axis=axis) > 2).tolist() or [0]) for axis in (1, 0))
+    if high > _UPRIGHT * wide:
+        ink, inked = ink.T, inked.T
     ends = np.flatnonzero(np.diff(inked.sum(axis=1) > 2, prepend=False, append=False)).reshape(-1, 2)
     line = next((slice(top, bottom) for top, bottom in ends if bottom - top >= _LETTER * SCALE), slice(0))
     if not inked[line].any():

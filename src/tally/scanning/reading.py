@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any
 from tally.ballots.headings import SIGN
 from tally.domain.frozen import frozen
 from tally.domain.message import Message
-from tally.scanning.form import SAME, BallotForm, FormCell
+from tally.scanning.form import BallotForm, FormCell
 from tally.scanning.marks import Mark
 from tally.scanning.pages import Page, PageAt, UnreadableError, load
 from tally.scanning.recognition import Recognised, recognise
@@ -68,7 +68,7 @@ class PageRead:
     names: tuple[float, ...] = ()
     strays: tuple[Stray, ...] = ()
     of_strays: dict[str, bytes] = field(default_factory=dict)
-    coded: bool = False  # whether its QR code was read, or its form has none
+    coded: bool | None = False  # whether its QR code was read; None where its form has none
 
     def doubting(self, columns: Collection[str]) -> PageRead:
         """Return the ballot with the columns of some of its strays left to a person."""
@@ -139,17 +139,15 @@ def _by_column(found: Sequence[str], form: BallotForm) -> str:
 
 
 def _cut(sheet: FlatSheet, form: BallotForm, column: str) -> bytes:
-    """Return a picture of the boxes of a column with what stands below or beside them: the name belongs to the sign."""
+    """Return a picture of the boxes of a column with its name, which belongs to the sign."""
     boxes = form.boxes
     cells = [*boxes[column], *boxes.get(f"{column}{SIGN}", ()), *boxes.get(column.removesuffix(SIGN), ())]
     cells += (cell for cell, place in form.spare.items() if place == column.removesuffix(SIGN))
+    cells += (cell for cell, box in form.names.items() if box == column)  # it may be crossed out
     left, right = min(one.left for one in cells), max(one.right for one in cells)
     top, bottom = min(one.top for one in cells), max(one.bottom for one in cells)
-    beside = [one for one in form.cells if one.printed and abs(one.top - bottom) < SAME and abs(one.left - left) < SAME]
-    if len(boxes[column]) > 1:  # names stand on the left
+    if len(boxes[column]) > 1:  # what tells the answers apart, or the number, stands on the left
         left = min(one.left for one in form.cells)
-    elif beside and column.isdecimal():
-        bottom = beside[0].bottom
     area = (sheet.at(left - _SHOWN), sheet.at(top - _SHOWN), sheet.at(right + _SHOWN), sheet.at(bottom + _SHOWN))
     return _png(sheet.picture.crop(area))
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from pathlib import Path
 from typing import TYPE_CHECKING
 
 from tally.domain.check_code import BALLOT_MARK, REHEARSAL_MARK
@@ -12,7 +11,7 @@ from tally.domain.message import say
 from tally.scanning.form import BallotForm, FormCell
 from tally.scanning.marks import Mark, marks_of
 from tally.scanning.name_prints import OTHER_NAME, Likeness, likeness, name_prints
-from tally.scanning.pages import Page, PageAt, UnreadableError, load
+from tally.scanning.pages import Page, UnreadableError
 from tally.scanning.registration import Registration, best_of, turned_round
 from tally.scanning.sheet import FlatSheet, flatten
 from tally.scanning.table_cells import LOOKS, brightness, find_cells
@@ -36,7 +35,7 @@ class Recognised:
     sheet: FlatSheet
     marks: Sequence[tuple[FormCell, Mark]]
     names: Likeness
-    coded: bool
+    coded: bool | None
 
 
 def recognise(page: Page, forms: Sequence[BallotForm], *, accept_bw: bool) -> Recognised | None:
@@ -62,9 +61,10 @@ def _ballot(page: Page, laid: Sequence[Registration], forms: Sequence[BallotForm
         raise UnreadableError("T824", say("黑白扫描，颜色浅的笔迹已经丢失"), remedy)
     sheets = [(one, flatten(page.picture, one)) for one in laid]
     told = {id(one): names_agree(page.picture, one) for one in laid}
-    codes = {code for _, sheet in sheets for code in _codes(sheet.picture)}
-    if (not codes and not any(names for names, _ in told.values())) or any(_has_room(page, one) for one in laid):
-        codes = {*codes, *_of_one_sheet(_codes(page.picture))}
+    codes = {code for _, sheet in sheets for code in codes_in(sheet.picture)}
+    uncoded = any(names for names, _ in told.values()) and not any(one.form.code for one in laid)
+    if not (codes or uncoded) or any(_has_room(page, one) for one in laid):  # the code may stand below the tables
+        codes = {*codes, *_of_one_sheet(codes_in(page.picture))}
     coded = {form.code for form in forms if {form.code, form.code.replace(REHEARSAL_MARK, BALLOT_MARK)} & codes}
     # Two names that changed places leave the tables as they were, and are not always seen; the code always tells.
     if codes and not coded and all(one.form.code for one in laid):
@@ -83,7 +83,7 @@ def _ballot(page: Page, laid: Sequence[Registration], forms: Sequence[BallotForm
     for one, sheet in fitting:
         marks = marks_of(sheet, one.form)
         if told[id(one)] == (True, True) and sum(not mark.framed for _, mark in marks) < 2:
-            return Recognised(one, sheet, marks, alike[id(one)], coded=bool(coded) or not one.form.code)
+            return Recognised(one, sheet, marks, alike[id(one)], coded=bool(coded) if one.form.code else None)
     found = say("是本次的选票，但表格被遮住、撕破或印得不完整")
     raise UnreadableError("T827", found, say("摊平后重新扫描，用 --add 加入；不能扫描的，照原票补录一行"))
 
@@ -137,19 +137,12 @@ def _either_way_up(cells: Array, forms: Mapping[str, BallotForm]) -> Iterator[tu
     yield tuple(filter(None, (turned_round(cells, one, forms[one.form.contest]) for one in laid)))
 
 
-def _codes(picture: Image) -> list[str]:
+def codes_in(picture: Image) -> list[str]:
+    """Return what the QR codes of our ballots say in a picture."""
     import zxingcpp
 
     found = zxingcpp.read_barcodes(picture, formats=zxingcpp.BarcodeFormats(zxingcpp.BarcodeFormat.QRCode))
     return [one.text for one in found if one.text.startswith((BALLOT_MARK, REHEARSAL_MARK))]
-
-
-def codes_on(file: Path) -> list[str]:
-    """Return the codes of our ballots on the first page of a file; none where it cannot be read."""
-    try:
-        return _codes(load(PageAt(file, 1, file.name)).picture)
-    except UnreadableError:
-        return []
 
 
 def _blank(picture: Image) -> bool:

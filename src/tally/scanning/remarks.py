@@ -14,6 +14,7 @@ from tally.scanning.name_prints import NOT_EVEN_SHIFTED
 from tally.scanning.pages import PageAt
 from tally.scanning.reading import PageKind
 from tally.scanning.stack import Stack
+from tally.scanning.strays import WHOLE
 from tally.scanning.workbook import Sheets
 
 _FEWEST = 3  # sheets that tell what is printed on all
@@ -25,6 +26,7 @@ def remarks_on(election: Election, stack: Stack, earlier: Sheets, translate: Tra
         if page.found is not None and page.remedy is not None:
             yield warning(page.code, page.page.name.render(translate), page.found, page.remedy)
     yield from (*_twice(stack, translate), *_typed_as_well(election, stack, earlier), *_other_names(election, stack))
+    yield from _taken_for_print(election, stack)
 
 
 def _other_names(election: Election, stack: Stack) -> Iterator[Problem]:
@@ -35,6 +37,19 @@ def _other_names(election: Election, stack: Stack) -> Iterator[Problem]:
         if names := tuple(who.name for who, alike in places if median(alike) < NOT_EVEN_SHIFTED):
             found = say("名单里是{names}的地方，多数选票上印的不像这个姓名", names=names)
             yield warning("T826", contest.office, found, say("对照选票；印的是别人的，改正名单，用 --replace 再读"))
+
+
+def _taken_for_print(election: Election, stack: Stack) -> Iterator[Problem]:
+    """Say that ink outside the boxes was not shown because most sheets have it (T830): signed ones that were picked
+    out and scanned together look the same."""
+    for contest in election.contests:
+        inked = (one for one in stack.ballots.get(contest.id, ()) if any(ink.box == WHOLE for ink in one.read.strays))
+        if numbers := [str(one.number) for one in inked if WHOLE not in one.read.signs]:
+            found = say(
+                "票号{numbers}在格子以外的同一处都有墨迹，当作印刷或印章，没有给人看", numbers=in_short(numbers)
+            )
+            remedy = say("抽一张原票看看：是签名、另选的姓名一类手写的，这几张逐张对照，写进录入表")
+            yield warning("T830", contest.office, found, remedy)
 
 
 def _twice(stack: Stack, translate: Translate) -> Iterator[Problem]:

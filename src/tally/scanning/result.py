@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import replace
 from hashlib import sha256
 from pathlib import Path
 from typing import Any
@@ -16,10 +15,8 @@ from tally.domain.frozen import frozen
 from tally.domain.message import Message, Translate, say
 from tally.domain.problem import Problem, Problems, error, errors_among
 from tally.records.atomic import refuse_sealed, write_together
-from tally.records.opening import opening_record
 from tally.records.store import REPLACED, SCANS
 from tally.records.vote_chain import OUT
-from tally.scanning.blank import blank_form
 from tally.scanning.earlier import (
     decided_elsewhere,
     new_pages,
@@ -29,12 +26,10 @@ from tally.scanning.earlier import (
     traced,
     traces_of,
 )
-from tally.scanning.form import BallotForm
+from tally.scanning.forms_given import forms_of
 from tally.scanning.pages import PageAt, find_pages
 from tally.scanning.pictures import WORKBOOK, packed, pictures_beside, read_pictures
-from tally.scanning.printed import printed_forms
 from tally.scanning.reading import PageKind
-from tally.scanning.recognition import codes_on
 from tally.scanning.remarks import remarks_on
 from tally.scanning.stack import Stack, read_stack
 from tally.scanning.workbook import Sheets, pictures_of, scan_workbook, sheets_of
@@ -93,7 +88,7 @@ class ScanResult:
         ballots = len(self.stack.of(PageKind.BALLOT))
         yield say(
             "共{pages}页：选票{ballots}张，空白背面{blank}页，搁置{aside}页",
-            pages=len(self.stack.pages), ballots=ballots, blank=blank, aside=aside,
+            pages=self.stack.length, ballots=ballots, blank=blank, aside=aside,
         )  # fmt: skip
         for contest in self.election.contests:
             read = len(self.sheets.rows[contest.id]) - 1
@@ -120,7 +115,7 @@ class ScanResult:
     def as_json(self) -> dict[str, Any]:
         """Return the figures for programs."""
         return {
-            "pages": len(self.stack.pages),
+            "pages": self.stack.length,
             "ballots": {key: len(rows) - 1 for key, rows in self.sheets.rows.items()},
             "blank": len(self.stack.of(PageKind.BLANK)),
             "aside": len(self.stack.of(PageKind.ASIDE)),
@@ -151,7 +146,7 @@ def scan(
     if path.resolve().is_relative_to(election.folder.resolve()):
         refuse_sealed(election.folder / OUT)
     earlier = _earlier(election, path, add=add, replace=replace)
-    forms, of_blanks = _forms(election, blanks)
+    forms, of_blanks = forms_of(election, blanks)
     pages, problems = find_pages(scans)
     new, known = new_pages(_cast(pages, scans, blanks), earlier, again=bool(blanks) or accept_bw)
     if not new:
@@ -209,39 +204,3 @@ def _earlier(election: Election, path: Path, *, add: bool, replace: bool) -> She
         say("加到后面：--add；从头读起：--replace；另写一个文件：--out"),
     )
     raise Problems([error("T832", str(path), found, remedy)])
-
-
-def _forms(election: Election, blanks: Sequence[str]) -> tuple[tuple[BallotForm, ...], list[Problem]]:
-    """Return the form of each contest (the empty ballot given, else as `tally` prints it), and what to check of it."""
-    own = {form.contest: form for form in printed_forms(opening_record(election))}
-    forms, said = dict(own), list[Problem]()
-    for given in blanks:
-        name, _, file = given.rpartition("=")
-        path = Path(file)
-        if not path.is_file():
-            raise Problems(
-                [error("T831", given, say("没有这个文件"), say("写上空白选票的文件名，如 --blank 空白选票.pdf"))]
-            )
-        wanted = [one for one in election.contests if name.strip() in ("", one.id, one.office)]
-        fitting: dict[str, tuple[BallotForm, tuple[Problem, ...]]] = {}
-        refused: list[Problem] = []
-        for contest in wanted:
-            try:
-                fitting[contest.id] = blank_form(path, contest, own[contest.id], codes_on(path), exact=len(wanted) > 1)
-            except Problems as problems:
-                refused += problems.problems
-        if len(fitting) != 1:
-            ids = tuple(contest.id for contest in election.contests)
-            unclear = error(
-                "T831",
-                given,
-                say("看不出是哪一种选票的"),
-                say("写明是哪一种：--blank ID={file}，ID 是 {ids}", file=file, ids=ids),
-            )
-            raise Problems(refused if not fitting and refused else [unclear])
-        ((form, told),) = fitting.values()
-        forms[form.contest] = form
-        said += told
-    legend = election.method.legend
-    by_column = (legend.approve, legend.oppose, legend.abstain)
-    return tuple(replace(form, by_column=by_column) for form in forms.values()), said

@@ -1,18 +1,20 @@
 """A whole stack of pages: each is read, none is lost, and what cannot be right about them together is said.
 
-Pages in = ballots + blank backs + pages set aside.
+Pages in = pages with ballots + blank backs + pages set aside.
 """
 
 from __future__ import annotations
 
 from collections import Counter, defaultdict
 from collections.abc import Callable, Sequence
-from statistics import median
+from itertools import chain
+from statistics import median, median_high
 
 from tally.counting.engine import Engine, Load, run
 from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.scanning.form import BallotForm
+from tally.scanning.name_prints import NOT_EVEN_SHIFTED, SAME_PRINT
 from tally.scanning.pages import PageAt
 from tally.scanning.reading import PageKind, PageRead, put_aside, read_page
 from tally.scanning.recognition import another_print
@@ -34,7 +36,7 @@ class Ballot:
 
 @frozen
 class Stack:
-    """Every page in the order in which it came; `ballots` by contest."""
+    """Every page in the order in which it came, once for each contest on it; `ballots` by contest."""
 
     pages: tuple[PageRead, ...]
     ballots: dict[str, tuple[Ballot, ...]]
@@ -42,6 +44,11 @@ class Stack:
     def of(self, kind: PageKind) -> tuple[PageRead, ...]:
         """Return the pages of one kind."""
         return tuple(page for page in self.pages if page.kind is kind)
+
+    @property
+    def length(self) -> int:
+        """How many pages there are."""
+        return len({read.page for read in self.pages})
 
 
 def read_stack(
@@ -58,14 +65,27 @@ def read_stack(
     `before` the ballots of earlier scans, with which these are compared."""
     count = 0
 
-    def one_more(_: PageRead) -> None:
+    def one_more(_: object) -> None:
         nonlocal count
         count += 1
         done(count)
 
     with engine(Load(len(pages), len(pages) << 22)) as executor:
-        read = run(executor, read_page, [(page, forms, accept_bw) for page in pages], one_more)
-    return _stacked(_with_strays(_of_one_size(_of_one_print(read), before)), numbered or {}, before)
+        read = [*chain(*run(executor, _ballots_on, [(page, forms, accept_bw) for page in pages], one_more))]
+    fit = _whole_pages(_of_one_size(_with_one_list(_of_one_print(read)), before))
+    return _stacked(_with_strays(fit), numbered or {}, before)
+
+
+def _ballots_on(page: PageAt, forms: Sequence[BallotForm], accept_bw: bool) -> list[PageRead]:
+    """Read a page, and again for each further contest that is printed on it."""
+    first = read_page(page, [form for form in forms if not form.beside], accept_bw)
+    return [first, *(read_page(page, [form], accept_bw) for form in forms if form.beside == first.contest != "")]
+
+
+def _whole_pages(reads: Sequence[PageRead]) -> list[PageRead]:
+    """Set a page aside once, and with all its ballots: else one of them would count twice when it is scanned again."""
+    aside = {read.page: read for read in reads if read.kind is PageKind.ASIDE}
+    return [read for read in reads if aside.get(read.page, read) is read]
 
 
 def _of_one_print(pages: Sequence[PageRead]) -> list[PageRead]:
@@ -74,10 +94,28 @@ def _of_one_print(pages: Sequence[PageRead]) -> list[PageRead]:
     foreign, own = sum(page.found == other.found for page in pages), Counter(page.contest for page in pages)
     return [
         put_aside(page, other.code, other.found, other.remedy)
-        if page.kind is PageKind.BALLOT and not page.coded and foreign >= own[page.contest]
+        if page.kind is PageKind.BALLOT and page.coded is False and foreign >= own[page.contest]
         else page
         for page in pages
     ]
+
+
+def _with_one_list(pages: Sequence[PageRead]) -> list[PageRead]:
+    """Set aside sheets that no code vouches for, and that have another name where half of their kind plainly have the
+    list's (T826): they are of an earlier print, or round. A name that is crossed out is shown for that."""
+    usual = {
+        contest: [*map(median_high, zip(*(page.names for page in pages if page.contest == contest), strict=True))]
+        for contest in {page.contest for page in pages if page.names}
+    }
+
+    def is_foreign(page: PageRead) -> bool:
+        marked = {stray.box for stray in page.strays}
+        places = enumerate(zip(page.names, usual.get(page.contest, ()), strict=False), start=1)
+        return any(own < NOT_EVEN_SHIFTED and most > SAME_PRINT and str(at) not in marked for at, (own, most) in places)
+
+    found = say("这张选票上有一个姓名与别的选票印得不同")
+    remedy = say("不是本次选票的，另行保管；只是折痕、污迹的，照原票补录一行")
+    return [put_aside(page, "T826", found, remedy) if not page.coded and is_foreign(page) else page for page in pages]
 
 
 def _of_one_size(pages: Sequence[PageRead], before: Sequence[PageRead]) -> list[PageRead]:

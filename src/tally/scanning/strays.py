@@ -50,6 +50,7 @@ class Stray:
 
     box: str
     edges: Edges
+    boxed: bool = False  # whether it is in an empty cell that is not read
 
 
 def bare_of(page: Image, laid: Registration, words: float) -> Bare:
@@ -76,11 +77,12 @@ def strays_on(page: Image, laid: Registration, sheet: FlatSheet) -> tuple[Stray,
 
 def unusual(sheets: Sequence[Sequence[Stray]]) -> list[set[str]]:
     """Return for each sheet of one kind the boxes with strays, but for such as most sheets have in the same place:
-    those came with the paper, from another program's print or a seal that is not round."""
+    those came with the paper, from another program's print or a seal that is not round. What most write into a cell
+    that was left empty did not."""
     import numpy as np
 
     every = [(at, stray) for at, strays in enumerate(sheets) for stray in strays]
-    found: list[set[str]] = [set() for _ in sheets]
+    found = [{stray.box for stray in strays if stray.boxed} for strays in sheets]
     for box in {stray.box for _, stray in every}:
         whose = np.array([at for at, stray in every if stray.box == box])
         edges = np.array([stray.edges for _, stray in every if stray.box == box])
@@ -93,6 +95,7 @@ def unusual(sheets: Sequence[Sequence[Stray]]) -> list[set[str]]:
 
 def _in_tables(sheet: FlatSheet, form: BallotForm, bare: Bare) -> list[Stray]:
     inside, free = _free(sheet, form, bare)
+    unread = {cell: WHOLE for cell in form.cells if not (cell.printed or cell.box)}
 
     def strays(ink: Array) -> Iterator[Stray]:
         beside = _strokes((ink > _INK) & free, SCALE, _CORNER)
@@ -104,7 +107,7 @@ def _in_tables(sheet: FlatSheet, form: BallotForm, bare: Bare) -> list[Stray]:
             elif place := _column_at(form.spare, edges):
                 yield from (Stray(place, edges), Stray(place + SIGN, edges))
             elif _is_writing(edges):
-                yield Stray(WHOLE, edges)
+                yield Stray(WHOLE, edges, boxed=bool(_column_at(unread, edges)))
 
     return [*strays(without_folds(sheet.ink, printed_lines(sheet, form), _FOLD))] if any(strays(sheet.ink)) else []
 
@@ -163,7 +166,7 @@ def _free(sheet: FlatSheet, form: BallotForm, bare: Bare) -> tuple[Array, Array]
         if may_hold and (inked := sheet.ink[corner] > _DARK).sum() > _CODED * inked.size:
             inside[corner] = False
     for cell in form.cells:
-        if cell.box:
+        if cell.box or cell.foreign:
             inside[_area(cell, _SIGN if cell.box.isdecimal() else _NAME)] = False
     return inside, inside & unprinted
 

@@ -51,12 +51,13 @@ def words_of(page: Image, to_page: Array, cells: tuple[FormCell, ...]) -> Words:
     flat = _flat(page, to_page, cells, lowest - bottom)
     inked = np.flatnonzero((flat[round(bottom * _SCALE) + 4 :] > 0.25).mean(axis=1) > 0)
     below = float(inked[-1] + 4) / _SCALE if len(inked) else 0.0
-    return Words(tuple(_patches(flat, cells)), below)
+    inks = _strips(flat[: round((bottom + below) * _SCALE)], cells)
+    return Words(tuple(_patches(flat, cells)), below, tuple(at for at, ink in enumerate(inks) if ink > 2 * _INKED))
 
 
 def names_agree(page: Image, laid: Registration) -> tuple[bool, bool]:
-    """Tell whether the words in a page's tables are those of its form, each in its place; and whether there are words
-    all the way down, as on a whole sheet."""
+    """Tell whether the words in a page's tables are those of its form, each in its place; and whether it has words
+    below them as a whole sheet has."""
     import numpy as np
 
     words = laid.form.words
@@ -68,10 +69,19 @@ def names_agree(page: Image, laid: Registration) -> tuple[bool, bool]:
     alike = seen @ wanted.T / (np.outer(np.linalg.norm(seen, axis=1), np.linalg.norm(wanted, axis=1)) + 1e-6)
     own = np.diag(alike)
     elsewhere = (alike - own[:, None]).max(axis=1) > _ELSEWHERE
-    strips = np.array_split(flat[round(max(cell.bottom for cell in cells) * _SCALE) + 4 :], _STRIPS)
-    inked = [(strip > 0.15).mean() > _INKED for strip in strips if strip.size]
-    whole = words.below < _STRIPS or float(np.mean(inked)) > _WHOLE
+    inked = [ink > _INKED for ink in _strips(flat, cells)]
+    whole = words.below < _STRIPS or any(
+        sum(inked[at] for at in some) >= _WHOLE * len(some) for some in (range(_STRIPS), words.strips)
+    )  # another program may break the sentences otherwise than the empty ballot has them
     return bool(own.mean() > _ALIKE and elsewhere.sum() < 2), whole
+
+
+def _strips(flat: Array, cells: tuple[FormCell, ...]) -> list[float]:
+    """Return which share is inked of each strip below the tables."""
+    import numpy as np
+
+    strips = np.array_split(flat[round(max(cell.bottom for cell in cells) * _SCALE) + 4 :], _STRIPS)
+    return [float((strip > 0.15).mean()) if strip.size else 0.0 for strip in strips]
 
 
 def _flat(page: Image, to_page: Array, cells: tuple[FormCell, ...], below: float) -> Array:

@@ -23,6 +23,7 @@ from tally.documents.workbooks import fit, keep_text, workbook_bytes
 from tally.domain.election import Contest, Election
 from tally.domain.frozen import frozen
 from tally.domain.regex import regex
+from tally.records.beside.since_the_scan import FOUND, as_read
 from tally.scanning.pictures import box_name, page_name
 from tally.scanning.reading import UNCLEAR, PageKind
 from tally.scanning.stack import Ballot, Stack
@@ -34,7 +35,7 @@ if TYPE_CHECKING:
 ILLEGIBLE = "无法辨认"
 RULED_BY = "监票人"
 WRITTEN_ON = "格子以外有笔迹，看图认定"
-PAGE_HEADINGS = (FILE, PAGE, OFFICE, NUMBER_HEADING, "情况", "怎么办", SAME_STROKES, DIGEST, PICTURE)
+PAGE_HEADINGS = (FILE, PAGE, OFFICE, NUMBER_HEADING, FOUND, "怎么办", SAME_STROKES, DIGEST, PICTURE)
 _BOX_HIGH, _PAGE_HIGH, _WIDE = 62, 150, 160  # points a picture is high in its row, and pixels wide at most
 _OF_A_BALLOT = regex("[重废效不未错票选]")  # in a file's name; under 备注 it would be taken for a remark on the ballot
 _PICTURE_WIDTH = 24
@@ -80,8 +81,10 @@ def sheets_of(election: Election, stack: Stack, earlier: Sheets) -> Sheets:
         before = earlier.rows.get(contest.id, (headings_of(contest),))
         rows[contest.id] = (*before, *(_row(contest, ballot) for ballot in ballots))
         rulings += [line for ballot in ballots for line in _doubts(contest, ballot)]
-    pages = {line[:2]: line for line in (*earlier.pages, *_pages(election, stack))}  # one line, also if tried again
-    return Sheets(rows, tuple(rulings), tuple(pages.values()), earlier.signed)
+    read = [*_pages(election, stack)]
+    again = {line[:2] for line in read}
+    pages = (*(line for line in earlier.pages if line[:2] not in again), *read)
+    return Sheets(rows, tuple(rulings), pages, earlier.signed)
 
 
 def _columns(contest: Contest) -> dict[str, str]:
@@ -118,6 +121,8 @@ def _pages(election: Election, stack: Stack) -> Iterator[tuple[str, ...]]:
         found, remedy = ("" if one is None else str(one) for one in (read.found, read.remedy))
         if read.kind is PageKind.BLANK:
             found = "空白的背面"
+        elif ballot:
+            found = as_read([read.signs[box] for box in _columns(election.contest(read.contest))])
         number = str(ballot.number) if ballot else ""
         page = read.page
         yield page.shown, str(page.number), offices.get(read.contest, ""), number, found, remedy, same, page.digest

@@ -25,7 +25,7 @@ _HEADINGS, _A_LINE = 3, 4  # rows: over a table, and that one line of the screen
 _FEW = 24  # lines; more under a heading 姓名 are a list of people
 _OF_THE_COVER = regex(
     r"(录入|复核|监票)人：|第\W*\w?\W*份录入\W*共\W*\w?\W*份|选票类别|应[选到]|候选人|实到|发出|收回|已录入|[有无]效|核对|相符|一致"
-    r"|不?赞成|弃权|\W*(（空白）)?\W*"
+    r"|不?赞成|弃权|[\W或]*(（空白）)?\W*"
 )
 _OF_VOTES = regex("(?!.*(提交|是否赞成)).*(得票|赞成)")
 _A_LABEL = 4  # characters of a sheet's name, as 纪委委员

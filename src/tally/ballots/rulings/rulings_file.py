@@ -248,7 +248,7 @@ def _undecided(line: Ruling, *, scanned: bool) -> Problem:
     if not scanned:
         found = say("这一行裁定没有填：{columns}", columns=("认定为",))
         return error("T395", line.place, found, say("补全这一行，或删去"))
-    if line.whole:
+    if line.whole and line.column in ("", "整票"):  # else its name is no longer in the list
         found = say("扫描件上，格子以外有笔迹，还没有人认定")
         return error("T830", line.place, found, say("看图或原票，在“认定为”写 有效 或 无效；或在 tally desk 认定"))
     return error(

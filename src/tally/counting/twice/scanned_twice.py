@@ -42,7 +42,7 @@ def scanned_twice(
         for row, line in enumerate(dict(zip(sheet.rows[0], row, strict=False)) for row in sheet.rows)
         if _is_counted(line.get(NUMBER_HEADING, ""), sheet, piles.get(ids.get(line.get(OFFICE, ""), ""), ()))
     }
-    told, reads = set[str](), defaultdict[tuple[str, str], list[str]](list)
+    told, reads = set[str](), defaultdict[tuple[str, ...], list[str]](list)
     for page, (*_, line) in counted.items():  # one file may have been read into two workbooks
         reads[_of_its_file(line)] += [page] if line.get(DIGEST) else []
     for page, (sheet, row, line) in counted.items():
@@ -59,8 +59,8 @@ def scanned_twice(
             yield warning("T834", sheet.place(row), found, ONE_OR_TWO)
 
 
-def _of_its_file(line: Mapping[str, str]) -> tuple[str, str]:
-    return line.get(DIGEST, ""), line.get(PAGE, "")
+def _of_its_file(line: Mapping[str, str]) -> tuple[str, ...]:
+    return tuple(line.get(heading, "") for heading in (DIGEST, PAGE, OFFICE))  # a page may have both committees
 
 
 def digest_of(file: Path) -> str:

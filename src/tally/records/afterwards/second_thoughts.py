@@ -148,6 +148,10 @@ def not_counted(
         problems += in_the_roster(election, {str(one["ballot"]) for one in record.get("rulings", ())}, piles)
     problems += _sheets_passed_over(election, record) if any(one.code == "T879" for one in (*said, *problems)) else ()
     problems += said_when_made(election, record, said)
+    if record["entry"] == "scanned":
+        from tally.records.beside.since_the_scan import since_the_scan
+
+        problems += since_the_scan(election, record)
     named = {one.place.partition(" › ")[0] for one in said if one.code == "T877"}
     files = [file["path"] for file in record["inputs"] if file["role"] == "ballots" and file["path"] not in named]
     problems += (

@@ -42,7 +42,9 @@ def write_ballots(desk: Desk, election: Election) -> list[str]:
     if not contests:
         return []
     if scanned := scanned_ballots(desk, election):
-        return [str(scanned)]
+        contests = [one for one in contests if any(desk.typed(one, typist).ballots for typist in (FIRST, SECOND))]
+        if not any(desk.typed(contest, FIRST).ballots for contest in contests):
+            return [str(scanned)]
     if is_foreign(desk.folder):
         raise Problems([_foreign()])
     logs = {path.name: sha256(path) for path in sorted((desk.folder / ENTRIES).glob(f"*{SUFFIX}"))}
@@ -56,7 +58,7 @@ def write_ballots(desk: Desk, election: Election) -> list[str]:
     ballots = _agreed(desk, election, contests) if double else _entry_file(desk, FIRST).read_bytes()
     of_these = {"sha256": hashlib.sha256(ballots).hexdigest(), "typed": typed_now(desk, election)}
     _write(desk, desk.folder / BALLOTS, ballots, logs, **of_these, doubts=[*map(astuple, typing_doubts(desk))])
-    return [str(desk.folder / BALLOTS)]
+    return [*map(str, filter(None, (scanned, desk.folder / BALLOTS)))]
 
 
 def typed_now(desk: Desk, election: Election) -> str:

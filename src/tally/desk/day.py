@@ -81,17 +81,18 @@ def _count(desk: Desk, election: Election) -> Step:
     contests = [contest for contest in election.contests if contest.id not in void]
     record = last_record(desk.folder)
     done = bool(record) and not is_outdated(desk, record)
-    figures = [
+    if scanned := scanned_ballots(desk, election):
+        contests = [contest for contest in contests if desk.typed(contest, FIRST).ballots]
+    figures = [say("扫描读票")] if scanned else []
+    figures += (
         say("{office}已录{typed}", office=contest.office, typed=len(desk.typed(contest, FIRST).ballots))
         for contest in contests
-    ]
-    scanned = scanned_ballots(desk, election)
-    figures = [say("扫描读票")] if scanned else figures
+    )
     if open_boxes(desk, election):
         why = say("扫描的选票上，机器没有读准的地方要由监票人看图认定")
         return Step(say("计票"), False, figures, "rulings", say("看图裁定"), why)
     elsewhere = is_foreign(desk.folder) and (bool(record) or not any(standing(desk, one) for one in contests))
-    if not (done or scanned or elsewhere) and not all(_is_typed(desk, contest) for contest in contests):
+    if not (done or elsewhere) and not all(_is_typed(desk, contest) for contest in contests):
         return Step(say("计票"), done, figures, *_typing(desk, contests))
     if any(desk.differing(contest) for contest in contests if desk.is_double(contest)):
         return Step(

@@ -15,7 +15,7 @@ from tally.desk.ballots_file import is_passed_over
 from tally.desk.desk import FIRST, SECOND
 from tally.desk.doubts import Question, questions
 from tally.desk.rulings_file import PLACE, add_ruling, rulings_in, take_back
-from tally.desk.scanned import open_boxes, picture_of, scanned_ballots
+from tally.desk.scanned import open_boxes, picture_of, scanned_ballots, scanned_contests
 from tally.desk.typed import signs_of
 from tally.desk.typed_piles import typed_in_doubt
 from tally.desk.wire import known_names
@@ -26,7 +26,7 @@ from tally.domain.message import Message, say
 from tally.domain.problem import Problems, error, errors_among
 from tally.domain.ruling import ReadAs
 from tally.records.atomic import write_atomically
-from tally.records.store import ENTRIES
+from tally.records.store import ENTRIES, REPLACED, SCANS
 from tally.records.waiting import waiting
 
 if TYPE_CHECKING:
@@ -100,8 +100,9 @@ class RulingPages:
         return self.pages.show("rulings.html", question=question, problems=(), **values)
 
     def _renumbered(self, election: Election) -> str:
-        """Return how often typed ballots got other numbers: a page from before that asks about another ballot."""
-        return str(sum(self.desk.typed(one, by).renumbered for one in election.contests for by in (FIRST, SECOND)))
+        """Return how often typed or scanned ballots got other numbers: an older page asks about another ballot."""
+        typed = sum(self.desk.typed(one, by).renumbered for one in election.contests for by in (FIRST, SECOND))
+        return str(typed + len([*(self.desk.folder / SCANS / REPLACED).glob("*")]))
 
     def _questions(self, election: Election) -> list[Question]:
         typed = any(self.desk.typed(contest, FIRST).ballots for contest in election.contests)
@@ -109,7 +110,9 @@ class RulingPages:
         boxes = open_boxes(self.desk, election)
         doubts = []
         try:
-            doubts = typed_in_doubt(self.desk, election) if typed else self._counted(election)
+            doubts = typed_in_doubt(self.desk, election) if typed else []
+            if not typed or scanned_ballots(self.desk, election):
+                doubts += self._counted(election)
         except Problems:
             if not boxes:  # these need no count to be decided
                 raise
@@ -120,7 +123,9 @@ class RulingPages:
         scanned = scanned_ballots(self.desk, election)
         if scanned is None and not last_record(self.desk.folder):
             return []
-        canvass, open_ = waiting(election, [str(scanned)] if scanned else [])
+        read = (scanned and scanned_contests(scanned, election)) or election.contests
+        typed = frozenset(contest.id for contest in election.contests if contest not in read)
+        canvass, open_ = waiting(election, [str(scanned)] if scanned else [], elsewhere=typed)
         return [ContestInDoubt(result, open_[result.contest.id]) for result in canvass.results]
 
     def _ballot(self, election: Election, contest: Contest, question: Question) -> Markup:

@@ -3,14 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from contextlib import suppress
+from itertools import chain
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from tally.ballots.ballot_file import SCANNED_PAGES
 from tally.ballots.rulings.rulings_file import SHEET, open_lines, read_rulings
 from tally.desk.desk import FIRST
-from tally.domain.election import Election
+from tally.domain.election import Contest, Election
 from tally.domain.message import say
-from tally.domain.problem import Problem, warning
+from tally.domain.problem import Problem, Problems, warning
 from tally.domain.ruling import Ruling
 from tally.records.store import SCANS
 from tally.sheets.workbook import open_workbook
@@ -22,10 +25,22 @@ BALLOTS = "ballots.xlsx"
 
 
 def scanned_ballots(desk: Desk, election: Election) -> Path | None:
-    """Return the workbook that `tally scan` made, where nobody typed ballots instead."""
+    """Return the workbook that `tally scan` made, where nobody typed ballots of its contests instead."""
     path = desk.folder / SCANS / BALLOTS
-    typed = any(desk.typed(contest, FIRST).ballots for contest in election.contests)
-    return path if path.exists() and not typed else None
+    typed = [contest for contest in election.contests if desk.typed(contest, FIRST).ballots]
+    if not path.exists():
+        return None
+    read = scanned_contests(path, election) if typed else ()
+    return path if not typed or (read and all(contest not in read for contest in typed)) else None
+
+
+def scanned_contests(path: Path, election: Election) -> tuple[Contest, ...]:
+    """Return the contests of which a scan has pages: one committee's ballots may be scanned and the other's typed."""
+    with suppress(Problems):
+        if SCANNED_PAGES in (book := open_workbook(path, path.name)).sheet_names:
+            cells = {*chain(*book.table(SCANNED_PAGES).rows)}
+            return tuple(contest for contest in election.contests if contest.office in cells)
+    return ()
 
 
 def scan_left_out(desk: Desk, election: Election) -> Iterator[Problem]:

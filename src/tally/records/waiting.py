@@ -33,12 +33,13 @@ UNDECIDED = "T830"  # a box of a scan that waits for a person: here it is listed
 
 
 def waiting(
-    election: Election, paths: Sequence[str], *, anew: bool = False
+    election: Election, paths: Sequence[str], *, anew: bool = False, elsewhere: frozenset[str] = frozenset()
 ) -> tuple[Canvass, Mapping[str, Sequence[Waiting]]]:
     """Return the canvass with all rulings given so far, and by contest the ballots that still wait.
 
     Without `paths` the files are those of the record in `out/`, as they stand now. How many ballots were collected is
-    taken from that record unless the election was changed since or the user tells it `anew`.
+    taken from that record unless the election was changed since or the user tells it `anew`. Contests whose ballots are
+    `elsewhere` are left out.
     Raises `Problems`: T601 no record either, T606 a file that is nowhere, and whatever a count would refuse.
     """
     path = election.folder / "out" / FILE
@@ -49,11 +50,12 @@ def waiting(
             told = {contest.id: contest.collected for contest in election.contests if contest.collected is not None}
             election = with_collected(as_collected(election, record), {} if as_counted and not anew else told)
             election = replace(election, finished=path.with_name(SEAL).is_file() and not paths)
-    skip = void_before_counting(election)
+    skip = void_before_counting(election) | elsewhere
     files = list(paths) or (_of_last_count(election) if len(skip) < len(election.contests) else [])
     counted = read_piles(election, files, skip, keep=True)
     problems = [problem for problem in counted.problems if problem.code != UNDECIDED]
     refuse_errors(problems, before=preconditions(election))
+    election = replace(election, contests=tuple(one for one in election.contests if one.id not in elsewhere))
     canvass = canvass_counts(election, counted.counts, [*election.remarks, *problems])
     batches = single_ballots(counted.adjudicated(election))
     return canvass, {

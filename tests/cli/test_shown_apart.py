@@ -40,6 +40,24 @@ def test_a_sender_made_from_another(sender: str, asked: bool, tmp_path: Path) ->
     assert (run.status, "添了字，都已计入：32行" in run.err) == (0, asked), run.err
 
 
+@pytest.mark.parametrize(
+    ("heading", "own", "again"), [("代表证号", "D{:03}", "d007"), ("流水号", "No70{:02}", "No7007")]
+)
+def test_a_code_with_letters_that_comes_again(heading: str, own: str, again: str, tmp_path: Path) -> None:
+    chance = Random(2)
+    rows = [(own.format(at), *chance.sample("○○○×", 4)) for at in range(1, 31)]
+    rows.append((again, *rows[6][1:]))
+    timed = [(at, f"2026/12/19 10:{at:02}:07", *row) for at, row in enumerate(rows, 1)]
+    head = ("票号", "提交时间" if "证" in heading else "录入时间", heading, *NAMES)
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": [head, *timed]})
+    assert "T886" in tally("count", "b.xlsx", "--seats", "3", cwd=tmp_path).err
+
+
+@pytest.mark.parametrize("option", ["全不选", "全否", "都不投"])
+def test_an_option_for_nobody_in_a_list(option: str, tmp_path: Path) -> None:
+    assert f"“{option}”不像姓名" in tally("verify-margin", cwd=a_folder(tmp_path, names=(*PEOPLE[:3], option))).err
+
+
 @pytest.mark.parametrize(("numbered", "asked"), [(4, True), (5, False), (0, False)])
 def test_a_last_heading_without_a_number(numbered: int, asked: bool, tmp_path: Path) -> None:
     head = ("票号", *(f"{at}.{name}" if at <= numbered else name for at, name in enumerate(PEOPLE, 1)))

@@ -99,7 +99,7 @@ def _are_names(texts: Collection[str]) -> bool:
 
 def _senders(grid: Grid, column: int) -> dict[int, str]:
     bare = enumerate(("".join(text.split()) for text in grid.column_texts(column, 1)), 1)
-    return {row: _PADDING.sub("", text) for row, text in bare if not re.search(_NOBODY, text)}
+    return {row: _PADDING.sub("", text).casefold() for row, text in bare if not re.search(_NOBODY, text)}
 
 
 def _all_came_again(grid: Grid, who: Mapping[int, str], noted: Sequence[int]) -> bool:

@@ -19,6 +19,7 @@ from tally.domain.regex import regex
 from tally.sheets.grid import Grid
 
 _MADE_FROM = regex(r"(\d+)(?:\W?[a-zA-Z甲乙丙丁]|[-_之(（]\d[)）]?)")
+_BEFORE_A_NUMBER = regex(r"^[A-Za-z№#.]{1,4}-?")  # No7002
 _MOST = 4096  # ballots
 _NAMED = 6  # rows
 _MOSTLY = 3  # rows that follow a rule, for each one that does not
@@ -86,7 +87,7 @@ def _again(grid: Grid, codes: Sequence[int]) -> list[tuple[int, int]]:
     firsts = {code: at for at, code in reversed([*enumerate(codes)]) if code}
     if not len(codes) <= 2 * len(firsts) < 2 * len(codes):
         return []
-    texts = [grid.texts[code] for code in firsts]
+    texts = [_BEFORE_A_NUMBER.sub("", grid.texts[code]) for code in firsts]
     steps = np.diff(sorted(int(text) for text in texts if text.isdecimal() and len(text) < 10))
     running = int(np.count_nonzero(steps == 1))
     if running <= max(_MOSTLY, _MOSTLY * (len(texts) - 1 - running)):

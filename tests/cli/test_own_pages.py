@@ -127,6 +127,22 @@ def test_a_sheet_of_an_earlier_print(names: Sequence[str], tmp_path: Path) -> No
     assert (run.json["aside"], [one["place"] for one in run.json["problems"]]) == (1, ["a.pdf 第3页"])
 
 
+@pytest.mark.parametrize(("order", "said"), [(1, []), (-1, ["T826"])])
+def test_like_names_that_changed_places(order: int, said: list[str], tmp_path: Path) -> None:
+    alike = ("刘志明", "刘志刚")
+    town = a_folder(tmp_path, names=(*FOUR[1:3], *alike), present=1)
+    printed(town / "own.pdf", across((*FOUR[1:3], *alike)))
+    assert codes(scan(town, printed(town / "old.pdf", across((*FOUR[1:3], *alike[::order]))))) == said
+
+
+def test_a_picture_of_three_people_and_three_answers(tmp_path: Path) -> None:
+    town = a_folder(tmp_path, names=FOUR[:3], seats=1, present=1)
+    answers = ([answer, *EMPTY[:3]] for answer in ("赞成", "不赞成", "弃权"))
+    (page,) = printed(town / "own.pdf", table([["姓名", *FOUR[:3]], *answers]))
+    page.save(town / "own.png")
+    assert scan(town, [page], "own.png").codes == {"T831"}
+
+
 def test_what_most_write_into_a_cell_that_is_not_read(tmp_path: Path) -> None:
     town = a_town(tmp_path)
     (page,) = printed(town / "own.pdf", table([["姓名", "符号", "备注"], *([name, "", ""] for name in FOUR)]))

@@ -90,7 +90,7 @@ def _form_on(
     form = with_words(BallotForm(contest.id, _placed(cells, boxes, whose), code), picture)
     alike = likeness(form.prints, own.prints)
     if names is None and (alike.moved or min(alike.own, default=0) <= SAME_NAME):
-        if _has_more_names(name, signs, cells):
+        if _has_more_names(name, signs, cells) or len(signs) == len(signs[0]) > 1:  # a square is read either way
             raise Problems([_unclear(file.name)])
         said += (_unread_names(form, own, contest, file.name),)
     said += (*_other_seats(at, contest),)

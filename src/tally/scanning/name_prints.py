@@ -32,11 +32,12 @@ _SHIFT = 2  # pixels: another face has its weight elsewhere, and a name is place
 class Likeness:
     """How like the names wanted those on a sheet are, each in its place, from nought to one; and whether some plainly
     stand in the places of others. A fold or a stroke spoils single names. `nearest` is `own` with each name shifted
-    to where it fits best."""
+    to where it fits best. `exchanged` are pairs, however alike, of which each fits the other's place better."""
 
     own: tuple[float, ...] = ()
     moved: bool = False
     nearest: tuple[float, ...] = ()
+    exchanged: tuple[tuple[int, int], ...] = ()
 
     @property
     def usual(self) -> float:
@@ -53,7 +54,9 @@ def likeness(seen: Array | None, wanted: Array | None) -> Likeness:
     alike = seen @ wanted.T
     nearest = np.max([np.roll(seen, by, axis=1) @ wanted.T for by in range(-_SHIFT, _SHIFT + 1)], axis=0)
     moved = _are_moved(alike, SAME_NAME) or _are_moved(nearest, SAME_PRINT)
-    return Likeness(tuple(np.diag(alike).tolist()), moved, tuple(np.diag(nearest).tolist()))
+    better = nearest > np.maximum(nearest.diagonal(), SAME_PRINT)[:, None]
+    exchanged = tuple((one, other) for one, other in np.argwhere(better & better.T).tolist() if one < other)
+    return Likeness(tuple(np.diag(alike).tolist()), moved, tuple(np.diag(nearest).tolist()), exchanged)
 
 
 def _are_moved(alike: Array, least: float) -> bool:

@@ -66,6 +66,7 @@ class PageRead:
     remedy: Message | None = None
     odds: dict[str, tuple[str, float]] = field(default_factory=dict)
     names: tuple[float, ...] = ()
+    exchanged: tuple[tuple[int, int], ...] = ()  # candidates whose names seem to have changed places
     strays: tuple[Stray, ...] = ()
     of_strays: dict[str, bytes] = field(default_factory=dict)
     coded: bool | None = False  # whether its QR code was read; None where its form has none
@@ -122,7 +123,8 @@ def _ballot(at: PageAt, page: Page, ballot: Recognised, *, accept_bw: bool) -> P
         for column in dict.fromkeys(stray.box for stray in strays)
     }
     return PageRead(at, PageKind.BALLOT, laid.form.contest, signs, shown, _trace(marks), wide, odds=odds,
-                    names=ballot.names.nearest, strays=strays, of_strays=of_strays, coded=ballot.coded)  # fmt: skip
+                    names=ballot.names.nearest, exchanged=ballot.names.exchanged,
+                    strays=strays, of_strays=of_strays, coded=ballot.coded)  # fmt: skip
 
 
 def _named(cell: FormCell) -> bool:

@@ -10,6 +10,7 @@ from tally.counting.twice.scanned_twice import ONE_OR_TWO
 from tally.domain.election import Election
 from tally.domain.message import Translate, say
 from tally.domain.problem import Problem, warning
+from tally.names.normalise import name_key
 from tally.scanning.name_prints import NOT_EVEN_SHIFTED
 from tally.scanning.pages import PageAt
 from tally.scanning.reading import PageKind
@@ -26,7 +27,7 @@ def remarks_on(election: Election, stack: Stack, earlier: Sheets, translate: Tra
         if page.found is not None and page.remedy is not None:
             yield warning(page.code, page.page.name.render(translate), page.found, page.remedy)
     yield from (*_twice(stack, translate), *_typed_as_well(election, stack, earlier), *_other_names(election, stack))
-    yield from _taken_for_print(election, stack)
+    yield from (*_exchanged(election, stack), *_taken_for_print(election, stack))
 
 
 def _other_names(election: Election, stack: Stack) -> Iterator[Problem]:
@@ -37,6 +38,21 @@ def _other_names(election: Election, stack: Stack) -> Iterator[Problem]:
         if names := tuple(who.name for who, alike in places if median(alike) < NOT_EVEN_SHIFTED):
             found = say("名单里是{names}的地方，多数选票上印的不像这个姓名", names=names)
             yield warning("T826", contest.office, found, say("对照选票；印的是别人的，改正名单，用 --replace 再读"))
+
+
+def _exchanged(election: Election, stack: Stack) -> Iterator[Problem]:
+    """Say on which sheets without a code two names that look alike stand in each other's place (T826)."""
+    for contest in election.contests:
+        ballots = [ballot for ballot in stack.ballots.get(contest.id, ()) if not ballot.read.coded]
+        for pair in sorted({pair for ballot in ballots for pair in ballot.read.exchanged}):
+            names = tuple(contest.candidates[at].name for at in pair)
+            if len({*map(name_key, names)}) > 1:  # namesakes fit either way
+                numbers = in_short([str(ballot.number) for ballot in ballots if pair in ballot.read.exchanged])
+                found = say(
+                    "票号{numbers}上，{names}像是互换了位置；仍按空白选票的次序读", numbers=numbers, names=names
+                )
+                remedy = say("对照原票；确是换了的，用印票时的空白选票再读，或在录入表里对调")
+                yield warning("T826", contest.office, found, remedy)
 
 
 def _taken_for_print(election: Election, stack: Stack) -> Iterator[Problem]:

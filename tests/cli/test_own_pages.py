@@ -10,7 +10,7 @@ import openpyxl
 import pypdfium2
 import pytest
 import typst
-from PIL import Image, ImageDraw
+from PIL import Image, ImageChops, ImageDraw
 
 from building import a_folder, a_workbook, edit_settings
 from cli.test_own_ballots import EMPTY, FOUR, HIGH, LEFT, MM, TOP, WIDE, Rows
@@ -96,7 +96,39 @@ def test_both_committees_in_one_file(one_page: bool, tmp_path: Path) -> None:
 def test_one_of_two_committees_on_a_page_is_not_all(tmp_path: Path) -> None:
     town = a_town(tmp_path, both=True)
     run = scan(town, printed(town / "own.pdf", across() + across(OTHERS, LOWER)), "discipline=own.pdf")
-    assert [one["found"] for one in run.json["problems"]] == ["这一页上还印着另一种选票，没有读"]
+    assert [one["found"] for one in run.json["problems"]] == ["这一页上还有一张印着别人姓名的表格，没有读"]
+
+
+def test_a_committee_that_is_counted_elsewhere(tmp_path: Path) -> None:
+    town = a_town(tmp_path)
+    (page,) = printed(town / "own.pdf", across() + across(("孙惊蛰", "周冬至", *OTHERS[2:]), LOWER))
+    run = scan(town, [circled(page, (TOP, 1), (LOWER, 1))])
+    assert (run.json["open"], codes(run), first_row(town, "党委委员")) == (0, ["T831"], "○___")
+
+
+def test_why_the_second_committee_is_not_read(tmp_path: Path) -> None:
+    town = a_town(tmp_path, both=True)
+    a_workbook(town / "others.xlsx", {"纪委委员": [("姓名",), *zip((*OTHERS, "林立夏"))]})
+    run = scan(town, printed(town / "own.pdf", across() + across(OTHERS, LOWER)))
+    assert (run.status, "只在名单里的：林立夏" in run.json["problems"][0]["found"]) == (1, True)
+
+
+def test_places_for_other_people_behind_both_lists(tmp_path: Path) -> None:
+    town = a_town(tmp_path, both=True)
+    (settings := town / "election.toml").write_text(
+        settings.read_text("utf-8").replace("boxes = 0", "boxes = 1"), "utf-8"
+    )
+    places = table([["符号", ""], ["另选人", ""]], LOWER + 3 * HIGH)
+    run = scan(town, printed(town / "own.pdf", across() + across(OTHERS, LOWER) + places))
+    assert (run.status, "是不是合用的" in run.json["problems"][0]["found"]) == (1, True)
+
+
+def test_a_page_of_both_scanned_twice_is_said_at_the_count(tmp_path: Path) -> None:
+    town = a_town(tmp_path, both=True)
+    edit_settings(town, ("entitled = 1", "entitled = 2"), ("present = 1", "present = 2"))
+    (page,) = printed(town / "own.pdf", across() + across(OTHERS, LOWER))
+    scan(town, [circled(page, (TOP, 1), (TOP, 2), (TOP, 3), (LOWER, 1))] * 2)
+    assert "党委委员票号1、2的笔迹几乎一样" in tally("count", "scan/ballots.xlsx", cwd=town).err
 
 
 def test_both_committees_in_one_table(tmp_path: Path) -> None:
@@ -165,3 +197,11 @@ def test_the_picture_of_a_box_has_its_name(tmp_path: Path) -> None:
     with ZipFile(town / "scan/pictures.zip") as kept:
         (picture,) = (Image.open(kept.open(name)) for name in kept.namelist() if name.endswith(".png"))
     assert picture.width > 2.5 * picture.height
+
+
+def test_a_fold_through_the_names_makes_no_other_print(tmp_path: Path) -> None:
+    town = a_town(tmp_path)
+    (page,) = printed(town / "own.pdf", across())
+    fold = Image.new("L", page.size, 255)
+    ImageDraw.Draw(fold).line([(0, (y := (TOP + HIGH + 10) * MM)), (page.width, y)], fill=175, width=6)
+    assert scan(town, [page, page, ImageChops.multiply(page, fold)]).json["aside"] == 0

@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 
 from tally.domain.election import Contest
+from tally.names.titles import is_likely_name
 from tally.scanning.blank_names import Texts, people_in, words_on
 from tally.scanning.form import SAME, FormCell
 from tally.scanning.pages import PageAt, find_pages
@@ -28,9 +29,11 @@ def of_others(cells: Sequence[FormCell], texts: Texts, contest: Contest, others:
     """Return the cells of the tables that name more of another contest's people, and of those without names below
     them; none where that would leave the contest no table."""
     theirs: dict[tuple[FormCell, ...], bool] = {}
-    for table in _tables(cells) if texts and others else ():
+    for table in _tables(cells) if texts else ():
         words = {cell: texts[cell] for cell in table if cell in texts}
         own, *more = (len(people_in(words, one)) for one in (contest, *others))
+        strangers = 0 if own else sum(map(is_likely_name, words.values()))  # of a contest that is counted elsewhere
+        more.append(strangers * (strangers > 1))
         above = [known for known in theirs if _overlap(known, table)]
         theirs[table] = max(more) > own if own or any(more) or not above else theirs[above[-1]]
     found = {cell for table, foreign in theirs.items() if foreign for cell in table}

@@ -81,6 +81,8 @@ def _print(ink: Array) -> Array:
     import numpy as np
     from PIL import Image, ImageFilter
 
+    for axis in (0, 1) if ink.size else ():  # a fold runs from edge to edge of the cell, and no stroke of a name does
+        ink = (ink - 1.3 * np.percentile(ink, 12, axis=axis, keepdims=True)).clip(0)
     inked = ink > 0.45 * ink.max(initial=0.2)
     high, wide = (np.ptp(np.flatnonzero(inked.sum(axis=axis) > 2).tolist() or [0]) for axis in (1, 0))
     if high > _UPRIGHT * wide:

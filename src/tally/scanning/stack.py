@@ -111,7 +111,10 @@ def _with_one_list(pages: Sequence[PageRead]) -> list[PageRead]:
     def is_foreign(page: PageRead) -> bool:
         marked = {stray.box for stray in page.strays}
         places = enumerate(zip(page.names, usual.get(page.contest, ()), strict=False), start=1)
-        return any(own < NOT_EVEN_SHIFTED and most > SAME_PRINT and str(at) not in marked for at, (own, most) in places)
+        legible = max(page.names, default=0) > SAME_PRINT  # else a fold runs along all of them
+        return legible and any(
+            own < NOT_EVEN_SHIFTED and most > SAME_PRINT and str(at) not in marked for at, (own, most) in places
+        )
 
     found = say("这张选票上有一个姓名与别的选票印得不同")
     remedy = say("不是本次选票的，另行保管；只是折痕、污迹的，照原票补录一行")

@@ -30,7 +30,11 @@ def scanned_twice(
     election: Election, sheets: Sequence[Table], piles: Mapping[str, Sequence[PileCount]]
 ) -> Iterator[Problem]:
     """Warn of each page with the strokes of another, where both have their rows (T834)."""
-    ids = {contest.office: contest.id for contest in election.contests}
+    for contest in election.contests:  # a page may have both committees
+        yield from _twice(contest.office, sheets, piles.get(contest.id, ()))
+
+
+def _twice(office: str, sheets: Sequence[Table], piles: Sequence[PileCount]) -> Iterator[Problem]:
     counted = {
         _page(sheet, str(say("{file} 第{number}页", file=line.get(FILE, ""), number=line.get(PAGE, "")))): (
             sheet,
@@ -40,9 +44,9 @@ def scanned_twice(
         for sheet in sheets
         if sheet.sheet.strip() == SCANNED_PAGES
         for row, line in enumerate(dict(zip(sheet.rows[0], row, strict=False)) for row in sheet.rows)
-        if _is_counted(line.get(NUMBER_HEADING, ""), sheet, piles.get(ids.get(line.get(OFFICE, ""), ""), ()))
+        if line.get(OFFICE) == office and _is_counted(line.get(NUMBER_HEADING, ""), sheet, piles)
     }
-    told, reads = set[str](), defaultdict[tuple[str, ...], list[str]](list)
+    told, reads = set[str](), defaultdict[tuple[str, str], list[str]](list)
     for page, (*_, line) in counted.items():  # one file may have been read into two workbooks
         reads[_of_its_file(line)] += [page] if line.get(DIGEST) else []
     for page, (sheet, row, line) in counted.items():
@@ -59,8 +63,8 @@ def scanned_twice(
             yield warning("T834", sheet.place(row), found, ONE_OR_TWO)
 
 
-def _of_its_file(line: Mapping[str, str]) -> tuple[str, ...]:
-    return tuple(line.get(heading, "") for heading in (DIGEST, PAGE, OFFICE))  # a page may have both committees
+def _of_its_file(line: Mapping[str, str]) -> tuple[str, str]:
+    return line.get(DIGEST, ""), line.get(PAGE, "")
 
 
 def digest_of(file: Path) -> str:

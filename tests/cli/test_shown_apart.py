@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from itertools import count
 from pathlib import Path
 from random import Random
 
@@ -121,3 +122,25 @@ def test_figures_on_their_side_under_two_rows_of_headings(tmp_path: Path) -> Non
     a_workbook(tmp_path / "b.xlsx", {"党委委员": [*head, *figures]})
     said = tally("count", "b.xlsx", "--seats", "3", cwd=tmp_path).err
     assert ("T353" in said, "没有候选人" in said) == (True, False), said
+
+
+def test_init_asks_who_is_a_candidate_as_a_trial_does(tmp_path: Path) -> None:
+    rows = ballot_rows(["○○○○×", "○○○×○", "○×○○○"], ("票号", *PEOPLE))
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": [("党委委员选票（候选人4名）",), *rows]})
+    assert "T878" in tally("init", "镇", "--from", "b.xlsx", "--seats", "4", cwd=tmp_path).err
+
+
+@pytest.mark.parametrize(
+    ("first", "asked", "files"),
+    [("AABAAACAA", True, "abc"), ("AAAAAAABB", False, "abc"), ("AACAAADAB", True, "aaa"), ("AAAAAACDB", False, "aaa")],
+)
+def test_a_few_ballots_again_that_are_seldom_so(first: str, asked: bool, files: str, tmp_path: Path) -> None:
+    kinds = {"A": "○○○×", "B": "○○×○", "C": "○×○○", "D": "×○○○"}
+    rest = Random(3).sample("A" * 22 + "B" * 30 + "C" * 5 + "D" * 5, 62)
+    books, numbers = dict[str, list[tuple[object, ...]]](), count(1)
+    for name, pile in zip(files, (first, rest, first), strict=True):
+        books.setdefault(f"{name}.xlsx", [("票号", *NAMES)]).extend((next(numbers), *kinds[one]) for one in pile)
+    for name, rows in books.items():
+        a_workbook(a_folder(tmp_path, present=80) / name, {"党委委员": rows})
+    run = tally("count", *books, cwd=tmp_path)
+    assert (run.status, "T322" in run.err, "完全相同" in run.out or "一张张相同" in run.out) == (0, False, asked)

@@ -17,6 +17,7 @@ from tally.records.afterwards.second_thoughts import not_counted
 from tally.records.beside.notes import hand_counts_left_behind, notes_left_behind, teams_left_behind
 from tally.records.beside.unused_ballots import MOST_BALLOTS
 from tally.records.count_election import count_election
+from tally.records.questions.not_on_the_ballot import added_last, empty_columns, hardly_chosen
 
 _TAKE_IT_ALONG = say("是这次选举的，放进选举目录，计票时就会核对；用不着的，不用管")
 
@@ -33,14 +34,12 @@ def left_behind(
         *(one for one in books if one.place not in {team.place for team in teams}),
         *teams,
     ]
-    beside = {path for home in {Path(), *(file.parent for file in copied)} for path in home.glob("[!.]*")}
-    if copied and beside.difference(copied):  # else no time is spent on counting
-        said += _as_a_trial_would(found, election, [*copied, *map(_file, said), *at_hand])
-    return said
+    return [*said, *_as_a_trial_would(found, election, [*copied, *map(_file, said), *at_hand])] if copied else said
 
 
 def _as_a_trial_would(found: BallotsAlone, new: NewElection, known: Sequence[Path]) -> Iterator[Problem]:
-    """Yield what a trial count says of other files than those `known`: who skips it is to be told no less."""
+    """Yield what a trial count says of other files than those `known`, and of who is a candidate: the list that
+    proves the margin is made from the headings. Who skips the trial is to be told no less."""
     if any(contest.ballots > MOST_BALLOTS for contest in found.contests):
         return
     present = None if new.from_rows else new.present
@@ -55,6 +54,10 @@ def _as_a_trial_would(found: BallotsAlone, new: NewElection, known: Sequence[Pat
             if _file(one).is_file() and _file(one).resolve() not in told:
                 behind = say("{found}；这个文件没有复制到选举目录", found=one.found)
                 yield replace(one, found=behind, remedy=_TAKE_IT_ALONG if one.code == "T873" else one.remedy)
+        asked = {one.found.values.get("name") for one in found.doubts if one.code == "T281"}
+        people = (*empty_columns(canvass), *hardly_chosen(canvass), *added_last(canvass, trial=True))
+        yield from {name: one for one in people if (name := one.found.values["name"]) not in asked}.values()
+        yield from (one for one in canvass.remarks if one.code == "T878")
 
 
 def _file(problem: Problem) -> Path:

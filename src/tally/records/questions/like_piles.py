@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import chain, combinations, groupby, islice
+from math import comb
 
 from tally.ballots.other_team import are_other_teams
 from tally.counting.canvass import Canvass, ContestResult, Pile
@@ -16,6 +18,7 @@ from tally.counting.twice.equal_figures import equal_at_an_end, is_odd, nearly_e
 from tally.counting.twice.even_deal import TEAMS
 from tally.counting.twice.piles_twice import is_distinct
 from tally.counting.twice.rows_twice import COPY
+from tally.counting.twice.seldom_rows import is_seldom
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, warning
 from tally.records.questions.at_stake import is_told, typed_singly, votes_of, within_reach
@@ -69,13 +72,24 @@ def equal_piles(canvass: Canvass, result: ContestResult, said: Sequence[Problem]
         rows = pile.marks.tobytes() if pile.marks is not None and pile.name in singly else None
         first = known.setdefault((pile.count.candidates, rows), pile.name)
         divided = any(min(who.approve, pile.count.valid - who.approve) >= _A_MINORITY for who in pile.count.candidates)
-        if first != pile.name and divided and (names := within_reach(result, votes_of(result.count), pile.count.valid)):
+        if (
+            first != pile.name
+            and (divided or _is_seldom(pile, result))
+            and (names := within_reach(result, votes_of(result.count), pile.count.valid))
+        ):
             yield say(
                 "先核对 {pile}：与 {first} 完全相同。可能是巧合；要是另存以后没有改，关系到{names}的结果。",
                 pile=pile.name,
                 first=first,
                 names=names,
             )
+
+
+def _is_seldom(pile: Pile, result: ContestResult) -> bool:
+    """Whether some two piles would seldom both have just these ballots, in their order."""
+    orders = [order_of(one.marks).tolist() for one in result.piles if one.marks is not None]
+    own = order_of(pile.marks).tolist() if pile.marks is not None else []
+    return is_seldom(own, Counter(chain(*orders)), comb(len(orders), 2))
 
 
 def _nearly_equal(piles: Sequence[Pile]) -> Iterator[Problem]:

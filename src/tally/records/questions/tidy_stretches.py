@@ -15,6 +15,7 @@ from tally.counting.slips.change_point import constant_from_the_top
 from tally.counting.slips.long_runs import longest_alike, longest_equal
 from tally.counting.slips.why_withheld import Why
 from tally.counting.twice.likely_places import echoes
+from tally.counting.twice.seldom_rows import seldom_twice
 from tally.domain.ballot import Marks
 from tally.domain.legend import Mark
 from tally.domain.message import Message, say
@@ -32,7 +33,7 @@ from tally.records.questions.at_stake import (
 
 def tidy_stretches(canvass: Canvass, result: ContestResult, said: Sequence[Problem]) -> Iterator[Message]:
     """Yield a sentence for each, the most telling first, in piles of which no slip was `said`."""
-    for look in (_echoed, _sorted_or_dragged, _from_the_top, _equal):
+    for look in (_echoed, _far_apart, _sorted_or_dragged, _from_the_top, _equal):
         yield from look(canvass, result, said)
 
 
@@ -128,5 +129,22 @@ def _echoed(canvass: Canvass, result: ContestResult, said: Sequence[Problem]) ->
                 pile=[*marks][at],
                 first=again.first + 1,
                 count=again.length,
+                names=names,
+            )
+
+
+def _far_apart(canvass: Canvass, result: ContestResult, said: Sequence[Problem]) -> Iterator[Message]:
+    """Yield the rows that stand once more further down, or in another pile, where as many others might decide."""
+    marks = {} if canvass.election.distinct else _as_they_lay(canvass, result, said)
+    for twice in seldom_twice([order_of(one).tolist() for one in marks.values()]):
+        if result.count and (names := within_reach(result, votes_of(result.count), twice.length)):
+            yield say(
+                "抽几张原票看看：{pile} 第{second}张起的{count}张，与 {other} 第{first}张起的一张张相同。"
+                "要是粘贴的，关系到{names}的结果。",
+                pile=[*marks][twice.second[0]],
+                second=twice.second[1] + 1,
+                other=[*marks][twice.first[0]],
+                first=twice.first[1] + 1,
+                count=twice.length,
                 names=names,
             )

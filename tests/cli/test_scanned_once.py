@@ -262,7 +262,7 @@ def test_the_code_is_read_where_it_stands_below_the_tables(old: str, new: str, t
     ("cells", "said"),
     [
         ({}, []),
-        ({"C2": "〇"}, []),
+        ({"C2": "〇", "D2": "赞成"}, []),
         ({"E3": None, "F3": "○"}, ["票号2的符号与扫描读到的不同，按表里现在的计"]),
         ({"B5": "补1"}, ["有1张票不是扫描读出的，只录入了一遍；文书上仍写“机器识别”"]),
     ],
@@ -274,3 +274,12 @@ def test_what_people_did_to_the_rows_of_a_scan(cells: dict[str, str | None], sai
             book["党委委员"][cell] = sign
     told = tally("count", WORKBOOK, cwd=town).err
     assert (told.count("T834"), [one for one in said if one not in told]) == (len(said), []), told
+
+
+def test_a_list_put_in_order_and_a_sheet_renamed_change_no_sign(town: Path) -> None:
+    scan(town, "a.pdf", sheets(town, range(4)))
+    a_folder(town, names=FOUR[::-1], present=4)
+    with edited(town) as book:
+        book["党委委员"].title = "党委"
+    run = tally("count", WORKBOOK, cwd=town)
+    assert (run.status, "T834" in run.err) == (0, False), run.err

@@ -10,6 +10,8 @@ from typing import Any
 from at_the_desk import Started, press
 from building import NAMES, TEN, a_folder, a_workbook, ballot_rows
 from calling import type_in
+from running import tally
+from tally.desk.ballots_file import write_ballots
 from tally.desk.desk import Desk
 
 OTHERS = ("戊五", "己六", "庚七", "辛八")
@@ -22,6 +24,7 @@ def a_desk(path: Path) -> Desk:
     a_workbook(folder / "others.xlsx", {"纪委委员": [("姓名",), *zip(OTHERS)]})
     (folder / "scan").mkdir()
     pages = [("文件", "页", "选票类别", "票号"), *(("a.pdf", at, "纪委委员", at) for at in range(1, 11))]
+    pages.append(("a.pdf", 11, "党委委员", 1))  # it had strayed into the stack, and its row was deleted
     scanned = ballot_rows([*TEN[:-1], "×○○？"], ("票号", *OTHERS))
     a_workbook(folder / "scan/ballots.xlsx", {"党委委员": [("票号", *NAMES)], "纪委委员": scanned, "页": pages})
     desk = Desk(folder)
@@ -31,16 +34,25 @@ def a_desk(path: Path) -> Desk:
 
 def test_both_are_ruled_on_and_counted(page: Any, start: Callable[..., Started], tmp_path: Path) -> None:
     addresses = start(a_desk(tmp_path).folder).addresses
-    page.goto(addresses["rulings"])
-    for name in ("甲一", "辛八"):
+    for second, name in enumerate(("甲一", "辛八")):
+        page.clock.set_fixed_time(1000 + second)  # a key that follows at once is taken for the same stroke
+        page.goto(addresses["rulings"])
         page.get_by_role("heading", name=name).wait_for()
-        press(page, "1")
+        with page.expect_navigation():
+            press(page, "1")
     page.get_by_text("没有要裁定的选票").wait_for()
     page.goto(addresses["count"])
     page.get_by_role("button", name="计票").click()
     page.get_by_role("heading", name="计票结果").wait_for()
     contests = json.loads((tmp_path / "out/result.json").read_bytes())["contests"]
     assert [[who["approve"] for who in one["candidates"]] for one in contests] == [[10, 10, 7, 3], [9, 10, 7, 4]]
+
+
+def test_the_typed_committee_may_be_typed_twice(tmp_path: Path) -> None:
+    type_in(desk := a_desk(tmp_path), *TEN[:-1], "？○○×", typist="乙")
+    counted = tally("count", *write_ballots(desk, desk.election()), cwd=tmp_path)
+    verified = tally("verify", cwd=tmp_path)
+    assert ("T834" in counted.err, verified.status, "T615" in verified.err) == (False, 0, False), verified.err
 
 
 def test_a_page_from_before_the_scan_was_replaced(page: Any, start: Callable[..., Started], tmp_path: Path) -> None:

@@ -114,7 +114,7 @@ class RulingPages:
             if not typed or scanned_ballots(self.desk, election):
                 doubts += self._counted(election)
         except Problems:
-            if not boxes:  # these need no count to be decided
+            if not boxes and not any(one.waiting for one in doubts):  # these need no count to be decided
                 raise
         return questions(election, doubts, boxes, handed_on(self.desk.folder))
 
@@ -123,7 +123,7 @@ class RulingPages:
         scanned = scanned_ballots(self.desk, election)
         if scanned is None and not last_record(self.desk.folder):
             return []
-        read = (scanned and scanned_contests(scanned, election)) or election.contests
+        read = (scanned and scanned_contests(self.desk, election)) or election.contests
         typed = frozenset(contest.id for contest in election.contests if contest not in read)
         canvass, open_ = waiting(election, [str(scanned)] if scanned else [], elsewhere=typed)
         return [ContestInDoubt(result, open_[result.contest.id]) for result in canvass.results]

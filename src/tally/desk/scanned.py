@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator
 from contextlib import suppress
 from itertools import chain
@@ -30,16 +31,17 @@ def scanned_ballots(desk: Desk, election: Election) -> Path | None:
     typed = [contest for contest in election.contests if desk.typed(contest, FIRST).ballots]
     if not path.exists():
         return None
-    read = scanned_contests(path, election) if typed else ()
+    read = scanned_contests(desk, election) if typed else ()
     return path if not typed or (read and all(contest not in read for contest in typed)) else None
 
 
-def scanned_contests(path: Path, election: Election) -> tuple[Contest, ...]:
-    """Return the contests of which a scan has pages: one committee's ballots may be scanned and the other's typed."""
+def scanned_contests(desk: Desk, election: Election) -> tuple[Contest, ...]:
+    """Return the contests of which the scan has more pages than were typed: one committee's ballots may be scanned and
+    the other's typed, of which one has strayed into the stack."""
     with suppress(Problems):
-        if SCANNED_PAGES in (book := open_workbook(path, path.name)).sheet_names:
-            cells = {*chain(*book.table(SCANNED_PAGES).rows)}
-            return tuple(contest for contest in election.contests if contest.office in cells)
+        if SCANNED_PAGES in (book := open_workbook(desk.folder / SCANS / BALLOTS, BALLOTS)).sheet_names:
+            pages = Counter(chain(*book.table(SCANNED_PAGES).rows))
+            return tuple(one for one in election.contests if pages[one.office] > len(desk.typed(one, FIRST).ballots))
     return ()
 
 

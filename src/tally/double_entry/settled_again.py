@@ -13,6 +13,7 @@ from pathlib import Path, PurePath
 from tally.ballots.ballot_file import AGREEMENT
 from tally.ballots.files.paths import SUFFIXES
 from tally.ballots.headings import COVER
+from tally.domain.count import AnyPile
 from tally.domain.election import Election, InputFile
 from tally.domain.frozen import frozen
 from tally.domain.problem import Problems
@@ -92,6 +93,8 @@ def _settled(election: Election, counted: Entry, settling: Settling, entries: Se
     compared = compare(election, *entries)
     settling = replace(settling, ballots=papers(compared.differences))
     if COVER in open_workbook(sheet, settling.sheet).sheet_names:
+        typed = (one for one in election.contests if any(_holds(settling.file, pile) for pile in counted.piles(one)))
+        election = replace(election, contests=(*typed,))  # another committee's ballots may have been scanned
         return replace(settling, follows=_as_typed_again(election, counted, entries, sheet))
     table, names = read_settled(sheet, election)[1], {name_key(old): new for old, new in entries[0].respelt.items()}
     if names:
@@ -104,9 +107,13 @@ def _settled(election: Election, counted: Entry, settling: Settling, entries: Se
         (fingerprinted(pile), fingerprint_of(pile, contest))
         for contest in election.contests
         for pile in counted.piles(contest)
-        if pile.name.partition(" › ")[0] == settling.file
+        if _holds(settling.file, pile)
     }
     return replace(settling, follows=own <= {pair for one in agreed for pair in one.fingerprints})
+
+
+def _holds(file: str, pile: AnyPile) -> bool:
+    return pile.name.partition(" › ")[0] == file
 
 
 def _as_compared(election: Election, hashes: Mapping[str, str], paths: Mapping[str, Path]) -> Entry:

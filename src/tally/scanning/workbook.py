@@ -122,7 +122,7 @@ def _pages(election: Election, stack: Stack) -> Iterator[tuple[str, ...]]:
         if read.kind is PageKind.BLANK:
             found = "空白的背面"
         elif ballot:
-            found = as_read([read.signs[box] for box in _columns(election.contest(read.contest))])
+            found = as_read({name: read.signs[box] for box, name in _columns(election.contest(read.contest)).items()})
         number = str(ballot.number) if ballot else ""
         page = read.page
         yield page.shown, str(page.number), offices.get(read.contest, ""), number, found, remedy, same, page.digest

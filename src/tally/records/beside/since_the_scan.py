@@ -2,71 +2,87 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping
 from contextlib import suppress
-from itertools import product
+from itertools import zip_longest
+from pathlib import PurePath
 
 from tally.ballots.ballot_columns import NUMBER_HEADING
-from tally.ballots.ballot_file import SCANNED_PAGES
+from tally.ballots.ballot_file import AGREEMENT, SCANNED_PAGES
 from tally.ballots.ballot_numbers import in_short
-from tally.ballots.layouts.layout import is_of
 from tally.counting.twice.scanned_twice import OFFICE
 from tally.domain.election import Contest, Election
-from tally.domain.legend import fold
+from tally.domain.legend import Legend, read_mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, place, warning
 from tally.domain.recorded import Record
+from tally.sheets.parquet import COLUMNAR
 from tally.sheets.table import Table
-from tally.sheets.workbook import open_workbook
+from tally.sheets.workbook import Workbook, open_workbook
 
 FOUND = "情况"  # the heading in the sheet 页 under which stands what was read
 _READ_AS, _EMPTY, _UNCLEAR = "读作 ", "－", "?"
+_SHEETS = 8  # that are looked at
 
 
-def as_read(signs: Sequence[str]) -> str:
-    """Return how the sheet 页 keeps the candidates' signs of a ballot.
+def as_read(signs: Mapping[str, str]) -> str:
+    """Return how the sheet 页 keeps a ballot's signs, by name: the list may be put into another order later.
 
-    >>> as_read(["○", "", "?"])
-    '读作 ○－?'
+    >>> as_read({"王小满": "○", "白露": "", "李清明": "?"})
+    '读作 王小满○、白露－、李清明?'
     """
-    return _READ_AS + "".join(sign or _EMPTY for sign in signs)
+    return _READ_AS + "、".join(name + (sign or _EMPTY) for name, sign in signs.items())
 
 
 def since_the_scan(election: Election, record: Record) -> Iterator[Problem]:
-    """Warn of plain signs that were overwritten, and of ballots that no page gave (T834)."""
+    """Warn of plain signs that were overwritten, and of ballots that no page gave and nobody typed twice (T834)."""
     files = [file for file in record["inputs"] if file["role"] == "ballots"]
-    typed = sum(file.get("ballots", 0) for file in files)
-    with suppress(Problems, OSError):  # a place has kept its workbook
-        for name in dict.fromkeys(file["path"] for file in files if file["path"].endswith(".xlsx")):
+    typed = {file["path"]: sum(one.get("ballots", 0) for one in files if one["path"] == file["path"]) for file in files}
+    for name in (name for name in typed if PurePath(name).suffix.lower() not in COLUMNAR):
+        with suppress(Problems, OSError):
+            ballots, typed[name] = typed[name], 0  # where a place has kept its workbook, nothing is known
             book = open_workbook(election.folder / name, name)
-            pages = [*_lines(book.table(SCANNED_PAGES))] if SCANNED_PAGES in book.sheet_names else []
-            for contest, sheet in product(election.contests, book.sheet_names if pages else ()):
-                rows = _scanned_rows(book.table(sheet), pages, contest) if is_of(sheet, contest) else {}
-                typed -= len(rows)
+            for contest in election.contests if SCANNED_PAGES in book.sheet_names else ():
+                where, rows = _scanned_rows(book, contest, election.method.legend)
+                ballots -= len(rows)
                 if changed := [number for number, differs in rows.items() if differs]:
                     found = say("票号{numbers}的符号与扫描读到的不同，按表里现在的计", numbers=in_short(changed))
-                    remedy = say("“页”表写着读到的符号；照原票改正的，不用改；不是的，改回来")
-                    yield warning("T834", place(name, sheet), found, remedy)
-        if typed > 0:
-            found = say("有{count}张票不是扫描读出的，只录入了一遍；文书上仍写“机器识别”", count=typed)
-            yield warning("T834", files[0]["path"], found, say("宣布以前，请另一人对照原票核一遍这几张"))
+                    yield warning(
+                        "T834", where, found, say("“页”表写着读到的符号；照原票改正的，不用改；不是的，改回来")
+                    )
+            typed[name] = 0 if AGREEMENT in book.sheet_names else max(ballots, 0)
+    for name in [name for name, ballots in typed.items() if ballots][:1]:
+        found = say("有{count}张票不是扫描读出的，只录入了一遍；文书上仍写“机器识别”", count=sum(typed.values()))
+        yield warning("T834", name, found, say("宣布以前，请另一人对照原票核一遍这几张"))
 
 
-def _scanned_rows(table: Table, pages: Sequence[Mapping[str, str]], contest: Contest) -> dict[str, bool]:
-    """Return the 票号 of the rows that came from a page, and whether each was changed."""
-    read = {page.get(NUMBER_HEADING): page.get(FOUND, "") for page in pages if page.get(OFFICE) == contest.office}
-    numbered = ((row.get(NUMBER_HEADING, ""), row) for row in _lines(table))
-    return {number: _differs(row, read[number], contest) for number, row in numbered if number in read}
+def _scanned_rows(book: Workbook, contest: Contest, legend: Legend) -> tuple[str, dict[str, bool]]:
+    """Return where a contest's ballots stand, the 票号 of those that came from a page, and whether each was changed.
+    Where people have rearranged the sheet, every page is taken for a row as it was."""
+    pages = (page for page in _lines(book.table(SCANNED_PAGES)) if page.get(OFFICE) == contest.office)
+    read = {page.get(NUMBER_HEADING, ""): page.get(FOUND, "") for page in pages}
+    for sheet in sorted(book.sheet_names[:_SHEETS], key=lambda sheet: sheet != contest.office):
+        rows = [*_lines(book.table(sheet))]
+        if rows and all(who.name in rows[0] for who in contest.candidates):
+            own = (row for row in rows if row[NUMBER_HEADING] in read)
+            changed = {row[NUMBER_HEADING]: _differs(row, read[row[NUMBER_HEADING]], legend) for row in own}
+            return place(book.shown, sheet), changed
+    return book.shown, dict.fromkeys(read, False)
 
 
 def _lines(table: Table) -> Iterator[dict[str, str]]:
     """Yield the rows below the headings, by heading."""
     rows = iter(table.rows)
     headings = next((row for row in rows if NUMBER_HEADING in row), ())
-    return (dict(zip(headings, map(str.strip, row), strict=False)) for row in rows)
+    return (dict(zip_longest(headings, map(str.strip, row[: len(headings)]), fillvalue="")) for row in rows)
 
 
-def _differs(row: Mapping[str, str], found: str, contest: Contest) -> bool:
-    """Whether a row has another sign than one that was plain; earlier versions kept none."""
-    signs = zip(contest.candidates, found.removeprefix(_READ_AS), strict=False) if found.startswith(_READ_AS) else ()
-    return any(sign != _UNCLEAR and fold(row.get(who.name, sign) or _EMPTY) != fold(sign) for who, sign in signs)
+def _differs(row: Mapping[str, str], found: str, legend: Legend) -> bool:
+    """Whether a row says something else than a sign that was plain; earlier versions kept none."""
+    kept = found.removeprefix(_READ_AS).split("、") if found.startswith(_READ_AS) else ()
+    signs = (
+        (row[one[:-1]], one[-1].replace(_EMPTY, ""))
+        for one in kept
+        if one[1:] and one[:-1] in row and one[-1] != _UNCLEAR
+    )
+    return any(read_mark(now, legend, "doubtful") != read_mark(then, legend, "doubtful") for now, then in signs)

@@ -157,6 +157,7 @@ def test_a_sheet_of_an_earlier_print(names: Sequence[str], tmp_path: Path) -> No
     pages = [*printed(town / "own.pdf", across()) * 2, *printed(town / "old.pdf", across(names))]
     run = scan(town, pages)
     assert (run.json["aside"], [one["place"] for one in run.json["problems"]]) == (1, ["a.pdf 第3页"])
+    assert tally("scan", "a.pdf", "--blank", "own.pdf", "--add", cwd=town).status == 1
 
 
 @pytest.mark.parametrize(("order", "said"), [(1, []), (-1, ["T826"])])

@@ -14,11 +14,9 @@ from tally.names.normalise import name_key
 from tally.scanning.name_prints import NOT_EVEN_SHIFTED
 from tally.scanning.pages import PageAt
 from tally.scanning.reading import PageKind
-from tally.scanning.stack import Stack
+from tally.scanning.stack import TELL_A_NAME, Stack
 from tally.scanning.strays import WHOLE
 from tally.scanning.workbook import Sheets
-
-_FEWEST = 3  # sheets that tell what is printed on all
 
 
 def remarks_on(election: Election, stack: Stack, earlier: Sheets, translate: Translate) -> Iterator[Problem]:
@@ -34,7 +32,7 @@ def _other_names(election: Election, stack: Stack) -> Iterator[Problem]:
     """Say where most sheets have another name than the list (T826): it was changed in Word, or in the list."""
     for contest in election.contests:
         seen = [ballot.read.names for ballot in stack.ballots.get(contest.id, ()) if ballot.read.names]
-        places = zip(contest.candidates, zip(*seen, strict=True), strict=False) if len(seen) >= _FEWEST else ()
+        places = zip(contest.candidates, zip(*seen, strict=True), strict=False) if len(seen) >= TELL_A_NAME else ()
         if names := tuple(who.name for who, alike in places if median(alike) < NOT_EVEN_SHIFTED):
             found = say("名单里是{names}的地方，多数选票上印的不像这个姓名", names=names)
             yield warning("T826", contest.office, found, say("对照选票；印的是别人的，改正名单，用 --replace 再读"))

@@ -23,6 +23,7 @@ from tally.scanning.strays import unusual
 
 _OTHER_SIZE = 0.04  # of the usual size: more than any printer or scanner stretches a sheet
 _FEWEST = 5  # sheets that tell what is usual
+TELL_A_NAME = 3  # sheets that tell what is printed on all
 
 
 @frozen
@@ -103,6 +104,7 @@ def _of_one_print(pages: Sequence[PageRead]) -> list[PageRead]:
 def _with_one_list(pages: Sequence[PageRead]) -> list[PageRead]:
     """Set aside sheets that no code vouches for, and that have another name where half of their kind plainly have the
     list's (T826): they are of an earlier print, or round. A name that is crossed out is shown for that."""
+    sheets = Counter(page.contest for page in pages)
     usual = {
         contest: [*map(median_high, zip(*(page.names for page in pages if page.contest == contest), strict=True))]
         for contest in {page.contest for page in pages if page.names}
@@ -111,9 +113,11 @@ def _with_one_list(pages: Sequence[PageRead]) -> list[PageRead]:
     def is_foreign(page: PageRead) -> bool:
         marked = {stray.box for stray in page.strays}
         places = enumerate(zip(page.names, usual.get(page.contest, ()), strict=False), start=1)
+        alone = page.coded is None and sheets[page.contest] < TELL_A_NAME  # tried again: the empty ballot must tell
         legible = max(page.names, default=0) > SAME_PRINT  # else a fold runs along all of them
         return legible and any(
-            own < NOT_EVEN_SHIFTED and most > SAME_PRINT and str(at) not in marked for at, (own, most) in places
+            own < NOT_EVEN_SHIFTED and (most > SAME_PRINT or alone) and str(at) not in marked
+            for at, (own, most) in places
         )
 
     found = say("这张选票上有一个姓名与别的选票印得不同")

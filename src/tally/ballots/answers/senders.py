@@ -16,6 +16,7 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
 from tally.names.normalise import name_key
+from tally.names.titles import ends_as_post_or_unit
 from tally.names.unlike_names import is_like_a_name
 from tally.sheets.grid import Grid
 
@@ -98,8 +99,9 @@ def _are_names(texts: Collection[str]) -> bool:
 
 
 def _senders(grid: Grid, column: int) -> dict[int, str]:
-    bare = enumerate(("".join(text.split()) for text in grid.column_texts(column, 1)), 1)
-    return {row: _PADDING.sub("", text).casefold() for row, text in bare if not re.search(_NOBODY, text)}
+    texts = ("".join(text.split()) for text in grid.column_texts(column, 1))
+    bare = enumerate((text.upper() if text[-1:].isdecimal() else text for text in texts), 1)  # d003 is D003
+    return {row: _PADDING.sub("", text) for row, text in bare if not re.search(_NOBODY, text)}
 
 
 def _all_came_again(grid: Grid, who: Mapping[int, str], noted: Sequence[int]) -> bool:
@@ -131,13 +133,16 @@ def of_nobody(grid: Grid, roster: Container[str]) -> Iterator[Problem]:
 
 
 def _is_made_from(name: str, known: Container[str]) -> bool:
-    """Whether a name is a `known` one with more. 王芳 and 王芳华 are two people.
+    """Whether a name is a `known` one with more. 王芳 and 王芳华 are two people, and so are 扎西 and 扎西顿珠.
 
-    >>> [_is_made_from(name, {"王芳", "唐永明"}) for name in ("王芳2", "东村唐永明", "王芳重投", "王芳华", "唐永明")]
+    >>> [_is_made_from(name, {"王芳", "唐永明"}) for name in ("王芳2", "新唐永明", "东村王芳", "王芳华", "唐永明")]
     [True, True, True, False, False]
     """
     parts = (part for size in range(2, min(len(name), _A_NAME + 1)) for part in (name[:size], name[-size:]))
-    return any(part in known and (len(name) > len(part) + 1 or name[len(part) :].isascii()) for part in parts)
+    rests = ((part, name.replace(part, "", 1)) for part in parts if part in known)
+    return any(
+        rest.isascii() or ends_as_post_or_unit(rest) or (part[2:] and name.endswith(part)) for part, rest in rests
+    )
 
 
 def senders_of(grid: Grid, contests: Iterable[str]) -> list[Senders]:

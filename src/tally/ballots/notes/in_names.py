@@ -23,7 +23,7 @@ _UNFINISHED = "(?<!没)有错|待改|还没[录改]|^(?!.*已).*([列行](对调
 _OF_A_PILE = regex(
     r"(?a:[\w\s.~-]*)号?|(?!.*[含不])(.{0,2}|.{1,5}[组团箱片村镇乡页版稿遍份日]|已核对|\d+选\d+|.{1,3}录入?|.*委员)"
 )
-_OF_A_TEAM = regex(r"([组团箱片村点场]|社区|\d)$")
+_OF_ANY_PILE = regex(r"([组团箱片村点场]|社区|机关|\d|数据|[答问]卷星?|(收集|导出)(结果)?|底稿)$")
 _LONGEST, _MOST = 20, 50  # characters of a remark; remarks that are looked at
 
 
@@ -39,7 +39,7 @@ def unusual_names(grid: Grid, stem: str, own: Sequence[str]) -> Iterator[Unused]
     and the sheet's where it has other words than every count has, and the election's `own`: 落选, 初录."""
     for name in (stem, grid.sheet):
         bare = NOTE.sub("", name)
-        strange = name != stem and not (bare.isascii() or _OF_A_TEAM.search(bare) or is_routine(bare, own))
+        strange = name != stem and not (bare.isascii() or _OF_ANY_PILE.search(bare) or is_routine(bare, own))
         if strange or any(not _OF_A_PILE.fullmatch(note) for note in NOTE.findall(name)):
             yield Unused(grid.file, (quoted_line([name]),), 1)
 

@@ -28,6 +28,7 @@ _HEADING = regex("另选|其他|候选|姓名|符号|序号|赞成|同意|反对
 _ANSWERS = (regex("(?<![不否])(赞[成同]|同意)"), regex("不赞[成同]|不同意|反对"), regex("弃权"))
 _ANY_SIGN, _NO_SIGN = regex("符号|[画划]票|是否(赞成|同意)"), regex("备注|另选|其[他它]|建议")  # in a heading
 _A_SPECIMEN = regex(r"\W*[请用画划打填]{0,2}\W*[圈勾钩叉〇OXx]?\W*|.?[不留][画划填空].{0,3}")
+_ANOTHER_ANSWER = regex("[是否不反弃叉圈×○√]|支持|拥护")  # in a heading
 _GAP = 4  # millimetres between two tables that are read as one
 
 
@@ -163,7 +164,7 @@ def _boxes(beside: Iterator[FormCell], side: int, texts: Texts) -> tuple[FormCel
         found = (*(signs or [cell for cell in line[:1] if cell in answers]),)[:1]
     # 是 and 否: what stands in the second would be lost.
     behind = (cell for cell in answers if len(found) == 1 and not signs and _follows(found[0], cell, side))
-    return () if any(headings[cell] and not _HEADING.search(headings[cell]) for cell in behind) else found
+    return () if any(_ANOTHER_ANSWER.search(headings[cell]) for cell in behind) else found
 
 
 def _answers(heading: str) -> list[int]:

@@ -93,6 +93,14 @@ def test_both_committees_in_one_file(one_page: bool, tmp_path: Path) -> None:
     assert "T834" not in tally("count", "scan/ballots.xlsx", "--json", cwd=town).codes
 
 
+def test_a_page_is_set_aside_with_both_committees(tmp_path: Path) -> None:
+    town = a_town(tmp_path, both=True)
+    pages = printed(town / "own.pdf", across() + across(OTHERS, LOWER)) * 2
+    pages += printed(town / "old.pdf", across() + across((*OTHERS[:3], "周冬至"), LOWER))
+    run = scan(town, pages)
+    assert (run.json["aside"], run.json["ballots"]) == (1, {"committee": 2, "discipline": 2})
+
+
 def test_one_of_two_committees_on_a_page_is_not_all(tmp_path: Path) -> None:
     town = a_town(tmp_path, both=True)
     run = scan(town, printed(town / "own.pdf", across() + across(OTHERS, LOWER)), "discipline=own.pdf")

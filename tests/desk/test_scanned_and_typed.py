@@ -7,6 +7,8 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
+from openpyxl import load_workbook
+
 from at_the_desk import Started, press
 from building import NAMES, TEN, a_folder, a_workbook, ballot_rows
 from calling import type_in
@@ -46,6 +48,17 @@ def test_both_are_ruled_on_and_counted(page: Any, start: Callable[..., Started],
     page.get_by_role("heading", name="计票结果").wait_for()
     contests = json.loads((tmp_path / "out/result.json").read_bytes())["contests"]
     assert [[who["approve"] for who in one["candidates"]] for one in contests] == [[10, 10, 7, 3], [9, 10, 7, 4]]
+
+
+def test_the_typed_are_ruled_on_while_the_scan_is_short(
+    page: Any, start: Callable[..., Started], tmp_path: Path
+) -> None:
+    folder = a_desk(tmp_path).folder
+    book = load_workbook(folder / "scan/ballots.xlsx")
+    book["纪委委员"].delete_rows(11)
+    book.save(folder / "scan/ballots.xlsx")
+    page.goto(start(folder).addresses["rulings"])
+    assert "甲一" in page.inner_text("main")
 
 
 def test_the_typed_committee_may_be_typed_twice(tmp_path: Path) -> None:

@@ -118,7 +118,7 @@ def blocks_of(grid: Grid) -> list[Block]:
             blocks.append(Block(row, groups[0], ends[at], top))
             continue
         spans = [_across(group, groups) for group in groups]
-        over = [_over(grid, top, row, across) for across in spans]
+        over = [_over(grid, top, row, (_begin(grid, row, first, spans[0][0]), last)) for first, last in spans]
         common = _team_of_all(over)
         for group, across, words in zip(groups, spans, over, strict=True):
             blocks.append(Block(row, group, ends[at], top, across, common or _team(words, over)))
@@ -280,6 +280,15 @@ def _across(group: Mapping[str, int], groups: Sequence[Mapping[str, int]]) -> tu
     alone = sum(other["person"] == group["person"] for other in groups) == 1
     own = [column for kind, column in group.items() if alone or kind != "person"]
     return min(own), max(own)
+
+
+def _begin(grid: Grid, row: int, first: int, leftmost: int) -> int:
+    """Return where a team's table, and so its title, begins: with such columns before the people (序号) as the
+    `leftmost` table has too."""
+    whole = kind_of(grid.text(row, first)) == "person"  # else the teams share these columns
+    while whole and leftmost and grid.text(row, first - 1) == grid.text(row, leftmost - 1) != "":
+        first, leftmost = first - 1, leftmost - 1
+    return first
 
 
 def _over(grid: Grid, top: int, row: int, across: tuple[int, int]) -> list[str]:

@@ -1,0 +1,35 @@
+"""Tally sheets side by side keep their titles, whatever columns stand before the names."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from pathlib import Path
+
+import pytest
+
+from building import NAMES, a_workbook
+from running import tally
+
+VOTES = ((19, 17, 15, 9), (18, 20, 9, 13), (17, 16, 20, 7))
+
+
+def block(title: str, before: Sequence[str], votes: Sequence[int], ballots: int) -> list[list[object]]:
+    lead = len(before)
+    rows: list[list[object]] = [[title], ["领回", ballots], ["有效", ballots], ["无效", 0]]
+    rows.append([*before, "姓名", "赞成", "不赞成", "弃权"])
+    rows += ([*[at + 1] * lead, NAMES[at], got, ballots - got, 0] for at, got in enumerate(votes))
+    return [[*row, *[""] * (lead + 5 - len(row))] for row in rows]
+
+
+@pytest.mark.parametrize("before", [(), ("序号",), ("编号",)])
+@pytest.mark.parametrize(
+    ("third", "status", "said"),
+    [("三组", 0, "三组 20张"), ("二组", 1, "T322"), ("四组", 0, "找不到“三组”"), ("合计", 1, "T328")],
+)
+def test_what_the_third_is_called(before: Sequence[str], third: str, status: int, said: str, tmp_path: Path) -> None:
+    blocks = (block(title, before, votes, 20) for title, votes in zip(("一组", "二组", third), VOTES, strict=True))
+    a_workbook(
+        tmp_path / "b.xlsx", {"党委委员": [[*one, *two, *three] for one, two, three in zip(*blocks, strict=True)]}
+    )
+    run = tally("count", "b.xlsx", "--seats", "3", cwd=tmp_path)
+    assert (run.status, said in run.out + run.err) == (status, True), run.out + run.err

@@ -1,4 +1,4 @@
-"""Tally sheets side by side keep their titles, whatever columns stand before the names."""
+"""Tally sheets keep their teams: titled over whatever columns stand before the names, or named in a column."""
 
 from __future__ import annotations
 
@@ -11,6 +11,7 @@ from building import NAMES, a_workbook
 from running import tally
 
 VOTES = ((19, 17, 15, 9), (18, 20, 9, 13), (17, 16, 20, 7))
+THIRD = (("三组", 0, "三组 20张"), ("二组", 1, "T322"), ("四组", 0, "找不到“三组”"), ("合计", 1, "T328"))
 
 
 def block(title: str, before: Sequence[str], votes: Sequence[int], ballots: int) -> list[list[object]]:
@@ -22,14 +23,22 @@ def block(title: str, before: Sequence[str], votes: Sequence[int], ballots: int)
 
 
 @pytest.mark.parametrize("before", [(), ("序号",), ("编号",)])
-@pytest.mark.parametrize(
-    ("third", "status", "said"),
-    [("三组", 0, "三组 20张"), ("二组", 1, "T322"), ("四组", 0, "找不到“三组”"), ("合计", 1, "T328")],
-)
+@pytest.mark.parametrize(("third", "status", "said"), THIRD)
 def test_what_the_third_is_called(before: Sequence[str], third: str, status: int, said: str, tmp_path: Path) -> None:
     blocks = (block(title, before, votes, 20) for title, votes in zip(("一组", "二组", third), VOTES, strict=True))
     a_workbook(
         tmp_path / "b.xlsx", {"党委委员": [[*one, *two, *three] for one, two, three in zip(*blocks, strict=True)]}
     )
+    run = tally("count", "b.xlsx", "--seats", "3", cwd=tmp_path)
+    assert (run.status, said in run.out + run.err) == (status, True), run.out + run.err
+
+
+@pytest.mark.parametrize(("third", "status", "said"), THIRD)
+def test_teams_named_in_a_column(third: str, status: int, said: str, tmp_path: Path) -> None:
+    rows: list[Sequence[object]] = []
+    for team, votes in zip(("一组", "二组", third), VOTES, strict=True):
+        lines = block("", ("组别",), votes, 20)
+        rows += (*lines[1:5], *([team, *line[1:]] for line in lines[5:]), ())
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": rows})
     run = tally("count", "b.xlsx", "--seats", "3", cwd=tmp_path)
     assert (run.status, said in run.out + run.err) == (status, True), run.out + run.err

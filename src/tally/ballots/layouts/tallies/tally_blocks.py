@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import field, replace
 from functools import lru_cache
 from itertools import chain, pairwise
@@ -210,7 +210,7 @@ def sums_up(name: str, others: Sequence[str]) -> bool:
 
 
 def team_above(grid: Grid, block: Block) -> str:
-    """Return the name of the team, which stands over its figures; "" where nothing does."""
+    """Return the name of the team, which stands over its figures or beside them; "" where nothing does."""
     if block.across is not None:
         return block.team
     for row in range(block.top, block.row):
@@ -225,7 +225,16 @@ def team_above(grid: Grid, block: Block) -> str:
     above = [text for row in range(block.top, block.row) for text in grid.row_texts(row)]
     titled = (_TEAM_IN_TITLE.findall("".join(text.split())) for text in above if _TITLE.search(text))
     teams = (found[0] for found in titled if len(found) == 1)
-    return next(chain((text.strip() for text in above if is_sum(text)), teams), "")
+    return next(chain((text.strip() for text in above if is_sum(text)), teams, _team_beside(grid, block)), "")
+
+
+def _team_beside(grid: Grid, block: Block) -> Iterator[str]:
+    """Yield the one team that a column 组别 names beside the people."""
+    for column, heading in enumerate(grid.row_texts(block.row)):
+        if (said := _TEAM.fullmatch("".join(heading.split()))) and not said[3]:
+            rows = (row for row in range(block.row + 1, block.end) if grid.text(row, block.columns["oppose"]))
+            teams = {grid.text(row, column).strip() for row in rows} - {""}
+            yield from teams if len(teams) == 1 else ()
 
 
 def _kinds(headings: Sequence[str]) -> list[str]:

@@ -145,3 +145,21 @@ def test_a_few_ballots_again_that_are_seldom_so(first: str, asked: bool, files: 
         a_workbook(a_folder(tmp_path, present=80) / name, {"党委委员": rows})
     run = tally("count", *books, cwd=tmp_path)
     assert (run.status, "T322" in run.err, "完全相同" in run.out or "一张张相同" in run.out) == (0, False, asked)
+
+
+@pytest.mark.parametrize(
+    ("heading", "cells", "said"),
+    [
+        ("序号", (1, 2, 3, 4, 4), "T278"),
+        ("类别", (*["正式候选人"] * 4, "预备人选"), "类别：预备人选"),
+        ("选举单位", (*["柳溪镇"] * 4, "石桥镇"), "选举单位：石桥镇"),
+        ("拟任职务", (*["党委委员"] * 4, "纪委委员（专职）"), "T281"),
+    ],
+)
+def test_the_last_of_a_list_is_unlike_the_rest(
+    heading: str, cells: tuple[object, ...], said: str, tmp_path: Path
+) -> None:
+    rows = [(heading, "姓名"), *zip(cells, PEOPLE, strict=True)]
+    a_workbook(a_folder(tmp_path) / "candidates.xlsx", {"党委委员": rows})
+    run = tally("verify-margin", cwd=tmp_path)
+    assert said in run.err + run.account

@@ -42,3 +42,11 @@ def test_teams_named_in_a_column(third: str, status: int, said: str, tmp_path: P
     a_workbook(tmp_path / "b.xlsx", {"党委委员": rows})
     run = tally("count", "b.xlsx", "--seats", "3", cwd=tmp_path)
     assert (run.status, said in run.out + run.err) == (status, True), run.out + run.err
+
+
+def test_the_numbers_of_ballots_in_a_sentence_over_each(tmp_path: Path) -> None:
+    blocks = [block(team, ("序号",), votes, size) for team, votes, size in zip("甲乙", VOTES, (20, 21), strict=False)]
+    for lines, size in zip(blocks, (20, 21), strict=True):
+        lines[1:4] = [[f"领回{size}张，有效{size}张，无效0张", *[""] * 5]]
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": [[*one, *two] for one, two in zip(*blocks, strict=True)]})
+    assert "选票41张" in tally("count", "b.xlsx", "--seats", "3", cwd=tmp_path).out

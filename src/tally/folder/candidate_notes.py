@@ -252,6 +252,7 @@ def _odd_ones(table: Table, rows: Sequence[Row], headings: Iterable[tuple[int, s
             odd = ((row, text) for row, text, kind in zip(rows, texts, kinds, strict=True) if kind != usual)
             for row, text in odd:
                 lacks = not any(map(str.isalnum, text)) and (text or usual != "0" or "票" in heading)
+                lacks = lacks or (usual.startswith("正式") and not re.search("正式|书记", text))
                 if lacks or puts_in_doubt(text) or (_PASSES.fullmatch(usual) and usual not in text):
                     yield row.number, f"{heading}：{text or '—'}"
 

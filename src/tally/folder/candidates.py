@@ -5,6 +5,7 @@ A list of names: one a line of text, or one column of a workbook (`FILE.xlsx#she
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from pathlib import Path
@@ -174,7 +175,11 @@ def _proposed_for_the_other(table: Table, rows: Sequence[Row], kind: Kind) -> It
         if "候选人" in row["remark"] and _OTHER_BODY[kind].fullmatch(row["remark"]) and not both:
             found = say("{name}的备注写着“{remark}”，名单上仍算候选人", name=row["name"], remark=row["remark"])
             yield warning("T281", table.place(row.number, row.columns["name"]), found, remedy)
-        elif _OTHER_POST[kind].fullmatch(row["post"]) and not both and all(one["post"] for one in rows):
+        elif (
+            _OTHER_POST[kind].fullmatch(re.sub("[(（][专兼]职[)）]", "", row["post"]))
+            and not both
+            and all(one["post"] for one in rows)
+        ):
             found = say("{name}拟任“{post}”，名单上仍算候选人", name=row["name"], post=row["post"])
             yield warning("T281", table.place(row.number, row.columns["post"]), found, remedy)
 

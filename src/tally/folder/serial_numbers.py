@@ -14,9 +14,9 @@ _TELLING = 3  # numbered rows
 
 
 def out_of_line(table: Table, rows: Sequence[Row], said: set[int]) -> Iterator[Problem]:
-    """Warn where a list that began with 1, 2, 3 has a word for a number, begins anew, or goes on without numbers
-    after a gap, under one, with half a row or round somebody (T278): whoever stands there helps to prove the
-    margin. Of some rows enough is `said`."""
+    """Warn where a list that began with 1, 2, 3 has a word for a number, begins anew, repeats one, or goes on without
+    numbers after a gap, under one, with half a row or round somebody (T278): whoever stands there helps to prove
+    the margin. Of some rows enough is `said`."""
     for column in range(rows[0].columns["name"]) if len(rows) > _TELLING else ():
         numbers = [table.text(row.number, column).rstrip(".、") for row in rows]
         if numbers[:_TELLING] == ["1", "2", "3"]:
@@ -26,6 +26,7 @@ def out_of_line(table: Table, rows: Sequence[Row], said: set[int]) -> Iterator[P
                 apart = not number and (row.number > before.number + 1 or row.number in merged)
                 apart |= not number and _runs_on(row, (*rows[:_TELLING], before))
                 apart |= not number and _is_passed_over(numbers, at)
+                apart |= number.isdecimal() and number == numbers[at - 1]  # in the place of the one above
                 if number == "1" or number.isalpha() or apart:
                     found = say("序号到“{name}”这一行接不上了，这个人和下面的人仍算候选人", name=row["name"][:30])
                     remedy = say("是别的名单、签名的，移出这张工作表；是候选人的，把序号接着编")

@@ -32,7 +32,7 @@ _FEW = 2  # people
 _NO = regex(r"(?i)[否无不×✕✗☐□x0n]?|[-—－/／]+|没有|不是|正常|no|false")
 _YES = regex(r"(?i)[是有已1y]|yes|true|\W\ufe0f?")
 _A_DAY = regex(r"20\d\d[\d年月日./-]{2,7}|\d\d?月\d\d?日")
-_OF_ORIGIN = regex(r"(所[在属])?(乡镇|街道|乡镇\W?街道\W?|党工?委)|届[次别]|版本|批次|班子|选举")  # headings
+_OF_ORIGIN = regex(r"(所[在属])?(乡镇|街道|乡镇\W?街道\W?|党工?委)|届[次别]|版本|批次|班子|选举(单位)?")  # headings
 _OF_THE_FIRST_VOTE = regex("预选(得票|赞成票?|票)数?")  # heading
 _OF_THOSE_WHO_STAND = regex(  # sheets
     r"(?i)书记|主席|[镇乡]长|领导|班子|简[历介]|新[进提]|[留现连]任|裁定|[监计]票|少数民族|女|委员$|^(sheet|工作表)"

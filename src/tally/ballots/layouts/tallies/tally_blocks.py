@@ -68,6 +68,7 @@ class Block:
     across: tuple[int, int] | None = None
     team: str = ""
     lines: Mapping[str, Sequence[int]] = field(default_factory=dict)
+    whole: tuple[int, int] | None = None  # `across` with its own columns before the people
 
     def in_strokes(self, grid: Grid) -> bool:
         """Tell whether the headings ask for strokes (画正字), as those of the form for counting by hand do."""
@@ -118,10 +119,11 @@ def blocks_of(grid: Grid) -> list[Block]:
             blocks.append(Block(row, groups[0], ends[at], top))
             continue
         spans = [_across(group, groups) for group in groups]
-        over = [_over(grid, top, row, (_begin(grid, row, first, spans[0][0]), last)) for first, last in spans]
+        whole = [(_begin(grid, row, first, spans[0][0]), last) for first, last in spans]
+        over = [_over(grid, top, row, columns) for columns in whole]
         common = _team_of_all(over)
-        for group, across, words in zip(groups, spans, over, strict=True):
-            blocks.append(Block(row, group, ends[at], top, across, common or _team(words, over)))
+        for group, across, words, columns in zip(groups, spans, over, whole, strict=True):
+            blocks.append(Block(row, group, ends[at], top, across, common or _team(words, over), whole=columns))
     return _with_lines(grid, blocks) if blocks else []
 
 

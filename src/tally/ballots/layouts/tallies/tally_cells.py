@@ -28,7 +28,7 @@ def has_numbers(grid: Grid, block: Block) -> bool:
 
 def labelled(grid: Grid, block: Block, kind: str) -> tuple[int, str] | Problem:
     """Return the number written in or beside its label, and where it stands."""
-    first, last = block.across or (0, grid.columns - 1)
+    first, last = block.whole or (0, grid.columns - 1)
     own = [row for row in block.lines[kind] if _has_own(grid.row_texts(row)[first : last + 1], kind)]
     for row in sorted(own or block.lines[kind], key=lambda row: _how_general(grid.row_texts(row), kind)):
         texts = grid.row_texts(row)

@@ -163,3 +163,19 @@ def test_the_last_of_a_list_is_unlike_the_rest(
     a_workbook(a_folder(tmp_path) / "candidates.xlsx", {"党委委员": rows})
     run = tally("verify-margin", cwd=tmp_path)
     assert said in run.err + run.account
+
+
+@pytest.mark.parametrize(("against", "asked"), [(0, True), (2, False)])
+def test_the_last_whom_many_chose_and_nobody_crossed_out(against: int, asked: bool, tmp_path: Path) -> None:
+    votes = [(name, got, 60 - got, 0) for name, got in zip(PEOPLE, (57, 55, 52, 33), strict=False)]
+    head = [("领回", 60), ("有效", 60), ("无效", 0), ("姓名", "赞成", "不赞成", "弃权")]
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": [*head, *votes, (PEOPLE[4], 38, against, 22 - against)]})
+    assert ("钱夏至有22票弃权" in tally("count", "b.xlsx", "--seats", "4", cwd=tmp_path).err) == asked
+
+
+@pytest.mark.parametrize(
+    ("note", "asked"), [("另选", True), ("列席代表", True), ("纪委候选人", True), ("财政所", False)]
+)
+def test_what_a_list_says_in_brackets(note: str, asked: bool, tmp_path: Path) -> None:
+    said = tally("verify-margin", cwd=a_folder(tmp_path, names=(*PEOPLE[:4], f"钱夏至（{note}）"))).err
+    assert (f"写着“{note}”" in said) == asked

@@ -17,7 +17,7 @@ from tally.records.afterwards.second_thoughts import not_counted
 from tally.records.beside.notes import hand_counts_left_behind, notes_left_behind, teams_left_behind
 from tally.records.beside.unused_ballots import MOST_BALLOTS
 from tally.records.count_election import count_election
-from tally.records.questions.not_on_the_ballot import added_last, empty_columns, hardly_chosen
+from tally.records.questions.not_on_the_ballot import added_last, empty_columns, hardly_chosen, not_printed
 
 _TAKE_IT_ALONG = say("是这次选举的，放进选举目录，计票时就会核对；用不着的，不用管")
 
@@ -55,7 +55,12 @@ def _as_a_trial_would(found: BallotsAlone, new: NewElection, known: Sequence[Pat
                 behind = say("{found}；这个文件没有复制到选举目录", found=one.found)
                 yield replace(one, found=behind, remedy=_TAKE_IT_ALONG if one.code == "T873" else one.remedy)
         asked = {one.found.values.get("name") for one in found.doubts if one.code == "T281"}
-        people = (*empty_columns(canvass), *hardly_chosen(canvass), *added_last(canvass, trial=True))
+        people = (
+            *not_printed(canvass),
+            *empty_columns(canvass),
+            *hardly_chosen(canvass),
+            *added_last(canvass, trial=True),
+        )
         yield from {name: one for one in people if (name := one.found.values["name"]) not in asked}.values()
         yield from (one for one in canvass.remarks if one.code == "T878")
 

@@ -79,6 +79,7 @@ _POINTS = regex(
 _IN_PLACE_OF = regex(  # it is the other one who has left
     r"^[系现]?(?:[接顶代]替|接任)(?![人者为:：])[^，,；;。]{1,12}的[^，,；;。由被后（(]{2,3}(?:同志)?(?:[，,；;。]|$)"
 )
+_OF_NO_CANDIDATE = regex("另选|列席|^群众$|^[党纪]委(委员)?候选人$")  # in brackets behind a name
 _SIGNED = regex(r"(?!.?[选出]人)\w{2,3}人[:：]")
 _MERGED = 50  # columns
 _LONGEST = 20  # characters; longer texts in columns of other names tell of a life
@@ -277,4 +278,4 @@ def _in_brackets(row: Row, who: Candidate) -> str:
     known = (
         not name.note or who.key != name.key or describes(name.note, (replace(who, distinction=row["distinction"]),))
     )
-    return "" if known else name.note
+    return "" if known and not _OF_NO_CANDIDATE.search(name.note) else name.note

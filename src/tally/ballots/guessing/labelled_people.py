@@ -40,7 +40,7 @@ def printed_ones(grid: Grid, block: Block) -> list[str]:
     rows = (grid.row_texts(row) for row in range(block.row + 1, block.end) if block.across is None)
     person = block.columns["person"]
     end = [*grid.row_texts(block.row), ""].index("", person + 1)  # notes beside the table are nobody's
-    added = {row[person] for row in rows if any(map(_WRITTEN_IN.fullmatch, row[:end]))}
+    added = {row[person] for row in rows if any(map(_WRITTEN_IN.fullmatch, (*row[:end], normalise(row[person]).note)))}
     return [who for who in candidates_of(grid, block) if who not in added]
 
 

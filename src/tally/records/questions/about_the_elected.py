@@ -66,7 +66,10 @@ def about_the_elected(canvass: Canvass, record: Mapping[str, Any], *, trial: boo
     problems += lines_again(canvass, tuple(problems))
     problems += bundles(canvass, tuple(problems), trial=trial)
     nobodys = _once_a_name(
-        *(empty_columns if trial else not_printed)(canvass), *hardly_chosen(read), *added_last(read, trial=trial)
+        *(empty_columns(canvass) if trial else ()),
+        *not_printed(canvass),
+        *hardly_chosen(read),
+        *added_last(read, trial=trial),
     )
     if trial:
         return [*problems, *short_on_trial(canvass), *nobodys, *other_order_on_trial(canvass)]

@@ -30,7 +30,7 @@ def empty_columns(canvass: Canvass) -> Iterator[Problem]:
 def not_printed(canvass: Canvass) -> Iterator[Problem]:
     """Warn of such a candidate on the list whom some approve and nobody opposes (T281). A name that is not on the
     ballot cannot be crossed out: somebody written in was put on the list, and proves its margin."""
-    for office, name, got in _mostly_empty(canvass):
+    for office, name, got in dict.fromkeys((*_mostly_empty(canvass), *_last_and_left_empty(canvass))):
         if got.approve and not got.oppose and got.abstain >= _TELLING:
             found = say(
                 "{name}有{count}票弃权，没有一票不赞成，与别人不同，像是另选的人；已算作候选人，也算进了差额",
@@ -75,6 +75,15 @@ def added_last(canvass: Canvass, *, trial: bool) -> Iterator[Problem]:
             found = say("{name}排在最后，只得{votes}票，像是另选的人；不算这个人，差额就不够", name=name, votes=votes)
             remedy = say("对照一张选票：没有印着这个人的，从名单里删去，票改记为另选他人；印着的，不用改")
             yield warning("T281", result.contest.office, found, remedy)
+
+
+def _last_and_left_empty(canvass: Canvass) -> Iterator[tuple[str, str, CandidateCount]]:
+    """Yield like `_mostly_empty` the last of all, however many chose him, where the others get a × instead."""
+    for result, count in ((result, result.count) for result in canvass.results if result.count):
+        for last in {pile.lines[-1] for pile in result.piles if pile.lines} if len(count.candidates) > 2 else ():
+            got, others = count.candidates[last], [one for at, one in enumerate(count.candidates) if at != last]
+            if all(4 * one.abstain < got.abstain for one in others) and sum(one.oppose for one in others) > got.abstain:
+                yield result.contest.office, result.contest.candidates[last].name, got
 
 
 def _mostly_empty(canvass: Canvass) -> Iterator[tuple[str, str, CandidateCount]]:

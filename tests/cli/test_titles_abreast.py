@@ -50,3 +50,12 @@ def test_the_numbers_of_ballots_in_a_sentence_over_each(tmp_path: Path) -> None:
         lines[1:4] = [[f"领回{size}张，有效{size}张，无效0张", *[""] * 5]]
     a_workbook(tmp_path / "b.xlsx", {"党委委员": [[*one, *two] for one, two in zip(*blocks, strict=True)]})
     assert "选票41张" in tally("count", "b.xlsx", "--seats", "3", cwd=tmp_path).out
+
+
+@pytest.mark.parametrize(("ballots", "asked"), [(40, True), (43, False)])
+def test_a_sum_with_a_slip_in_a_file_of_its_own(ballots: int, asked: bool, tmp_path: Path) -> None:
+    piles = [*zip(("一组", "二组", "三组"), VOTES, (20, 20, 20), strict=True), ("合计", (27, 37, 24, 22), ballots)]
+    for at, (title, votes, size) in enumerate(piles):
+        a_workbook(tmp_path / f"{'abcd'[at]}.xlsx", {"党委委员": block(title, (), votes, size)})
+    run = tally("count", ".", "--seats", "3", cwd=tmp_path)
+    assert ("正好是别的几摞之和" in run.err) == asked, run.err

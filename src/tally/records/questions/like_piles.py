@@ -5,10 +5,11 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from itertools import chain, combinations, groupby, islice
+from itertools import accumulate, chain, combinations, groupby, islice
 from math import comb
 
-from tally.ballots.other_team import are_other_teams
+from tally.ballots.layouts.tallies.tally_blocks import is_sum
+from tally.ballots.other_team import are_other_teams, teams_named
 from tally.counting.canvass import Canvass, ContestResult, Pile
 from tally.counting.patterns import order_of
 from tally.counting.slips.twin_columns import columns_again
@@ -53,7 +54,8 @@ def _in_each_contest(canvass: Canvass, results: Sequence[ContestResult]) -> Iter
                 found = say("每个数都与 {first} 的相同；票少，也可能是巧合", first=first.name)
                 yield warning(COPY, pile.name, found, _BOTH_SHEETS)
         sheets = [pile for pile in result.piles if not pile.seen]
-        once_more = chain(_counted_again(result), team_twice(result) if len(known) == len(result.piles) else ())
+        unlike = len(known) == len(result.piles)
+        once_more = chain(_called_a_sum(result), _counted_again(result), team_twice(result) if unlike else ())
         yield from [*_nearly_equal(result.piles)] or [*_not_typed_over(sheets)] or islice(once_more, 1)
         yield from _without_its_crosses(result.piles)
         singly = typed_singly(canvass, result)
@@ -97,6 +99,16 @@ def _nearly_equal(piles: Sequence[Pile]) -> Iterator[Problem]:
         if not (piles[one].seen and piles[other].seen):
             found = say("除了{count}名候选人，每个数都与 {first} 的相同", count=lines, first=piles[one].name)
             yield warning(COPY, piles[other].name, found, _BOTH_SHEETS)
+
+
+def _called_a_sum(result: ContestResult) -> Iterator[Problem]:
+    """Ask about the one tally sheet that is called a sum, and has as many ballots as several in other files."""
+    called = [pile for pile in result.piles if not pile.seen and any(map(is_sum, pile.name.split(" › ")[1:]))]
+    for pile in called if len(called) == 1 and not teams_named(called[0].name) else ():
+        sizes = [other.count.ballots for other in result.piles if other is not pile and other.count.ballots]
+        if pile.count.ballots in (*map(sum, combinations(sizes[:TEAMS], 2)), *islice(accumulate(sizes), 1, None)):
+            found = say("叫“{name}”，张数又正好是别的几摞之和，却与它们加在了一起", name=pile.name.rpartition(" › ")[2])
+            yield warning(COPY, pile.name, found, say("核对是不是同一摞票录了两遍；是两摞的，不用改"))
 
 
 def _counted_again(result: ContestResult) -> Iterator[Problem]:

@@ -78,11 +78,12 @@ def added_last(canvass: Canvass, *, trial: bool) -> Iterator[Problem]:
 
 
 def _last_and_left_empty(canvass: Canvass) -> Iterator[tuple[str, str, CandidateCount]]:
-    """Yield like `_mostly_empty` the last of all, however many chose him, where the others get a × instead."""
+    """Yield like `_mostly_empty` the last of all whom most chose, where the others get a × instead."""
     for result, count in ((result, result.count) for result in canvass.results if result.count):
         for last in {pile.lines[-1] for pile in result.piles if pile.lines} if len(count.candidates) > 2 else ():
             got, others = count.candidates[last], [one for at, one in enumerate(count.candidates) if at != last]
-            if all(4 * one.abstain < got.abstain for one in others) and sum(one.oppose for one in others) > got.abstain:
+            apart = all(4 * one.abstain < got.abstain for one in others)
+            if apart and got.abstain < min(got.approve, sum(one.oppose for one in others)):
                 yield result.contest.office, result.contest.candidates[last].name, got
 
 

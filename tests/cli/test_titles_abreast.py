@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
+from itertools import chain
 from pathlib import Path
 
 import pytest
@@ -26,9 +27,7 @@ def block(title: str, before: Sequence[str], votes: Sequence[int], ballots: int)
 @pytest.mark.parametrize(("third", "status", "said"), THIRD)
 def test_what_the_third_is_called(before: Sequence[str], third: str, status: int, said: str, tmp_path: Path) -> None:
     blocks = (block(title, before, votes, 20) for title, votes in zip(("一组", "二组", third), VOTES, strict=True))
-    a_workbook(
-        tmp_path / "b.xlsx", {"党委委员": [[*one, *two, *three] for one, two, three in zip(*blocks, strict=True)]}
-    )
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": abreast(blocks)})
     run = tally("count", "b.xlsx", "--seats", "3", cwd=tmp_path)
     assert (run.status, said in run.out + run.err) == (status, True), run.out + run.err
 
@@ -42,6 +41,58 @@ def test_teams_named_in_a_column(third: str, status: int, said: str, tmp_path: P
     a_workbook(tmp_path / "b.xlsx", {"党委委员": rows})
     run = tally("count", "b.xlsx", "--seats", "3", cwd=tmp_path)
     assert (run.status, said in run.out + run.err) == (status, True), run.out + run.err
+
+
+def abreast(blocks: Iterable[Sequence[Sequence[object]]]) -> list[list[object]]:
+    return [[*chain(*parts)] for parts in zip(*blocks, strict=True)]
+
+
+def trial(rows: Sequence[Sequence[object]], folder: Path) -> tuple[int, str]:
+    a_workbook(folder / "b.xlsx", {"党委委员": rows})
+    run = tally("count", "b.xlsx", "--seats", "3", cwd=folder)
+    return run.status, run.out + run.err
+
+
+@pytest.mark.parametrize("label", ["单位", "计票小组", ""], ids=["unit", "team", "in a column"])
+@pytest.mark.parametrize(("third", "status", "said"), THIRD)
+def test_a_name_behind_its_label(label: str, third: str, status: int, said: str, tmp_path: Path) -> None:
+    blocks = [block(label, ("序号" if label else "组别",), votes, 20) for votes in VOTES]
+    for lines, team in zip(blocks, ("一组", "二组", third), strict=True):
+        for line in lines[:1] if label else lines[5:]:
+            line[bool(label)] = team
+    ended, shown = trial(abreast(blocks), tmp_path)
+    assert (ended, said in shown) == (status, True), shown
+
+
+@pytest.mark.parametrize("of_the_hall", [["党委委员选举计票汇总表"], ["收回选票", 60]])
+def test_what_is_of_the_whole_sheet_is_not_the_first_teams(of_the_hall: list[object], tmp_path: Path) -> None:
+    blocks = [block("", ("序号",), votes, 20)[1:] for votes in VOTES]
+    for lines in blocks:
+        lines[:3] = (["", *line[:-1]] for line in lines[:3])
+    status, shown = trial([of_the_hall, *abreast(blocks)], tmp_path)
+    assert (status, "选票60张" in shown) == (0, True), shown
+
+
+@pytest.mark.parametrize(
+    ("headings", "cells", "status"),
+    [
+        (("票箱", "组别"), ("1号 一组", "1号 二组", "1号 三组"), 0),
+        (("票箱", "组别"), ("1号 一组", "2号 一组", "3号 一组"), 0),
+        (("票箱", "组别"), ("1号 一组", "1号 二组", "1号 二组"), 1),
+        (("票箱",), ("1号", "1号", "2号"), 0),
+        (("票箱",), ("1号", "2号", "合计"), 1),
+        (("组别",), ("党委", "党委", "党委"), 0),
+    ],
+)
+def test_what_a_column_calls_no_team(
+    headings: Sequence[str], cells: Sequence[str], status: int, tmp_path: Path
+) -> None:
+    rows: list[Sequence[object]] = []
+    for words, votes in zip(cells, VOTES, strict=True):
+        lines = block("", headings, votes, 20)
+        rows += (*lines[1:5], *([*words.split(), *line[len(headings) :]] for line in lines[5:]), ())
+    ended, shown = trial(rows, tmp_path)
+    assert ended == status, shown
 
 
 def test_the_numbers_of_ballots_in_a_sentence_over_each(tmp_path: Path) -> None:

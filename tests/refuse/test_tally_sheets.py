@@ -18,7 +18,7 @@ from refuse.layouts import (
     teams_side_by_side,
 )
 from running import tally
-from tally.ballots.layouts.tallies.tally_blocks import blocks_of, team_above
+from tally.ballots.layouts.tallies.tally_blocks import blocks_of
 from tally.sheets.grid import grid_of_rows
 
 
@@ -284,4 +284,4 @@ def test_small_sheets_with_the_same_figures(votes: tuple[int, ...], asked: bool,
 )
 def test_the_team_in_a_title(title: str, team: str) -> None:
     grid = grid_of_rows("a.xlsx", SHEET, [[title, "", ""], ["姓名", "赞成", "不赞成"], [NAMES[0], "1", "0"]])
-    assert team_above(grid, *blocks_of(grid)) == team
+    assert [block.team for block in blocks_of(grid)] == [team]

@@ -18,8 +18,9 @@ from tally.ballots.columnar.column_file import read_whole
 from tally.ballots.headings import COVER
 from tally.ballots.heaps.equal_ballots import added_by_heaps, most_added, too_many_added
 from tally.ballots.layouts.layout import Part, is_of
-from tally.ballots.layouts.tallies.tally_blocks import MOST_PILES, is_sum, sums_up, too_many_piles
+from tally.ballots.layouts.tallies.tally_blocks import MOST_PILES, too_many_piles
 from tally.ballots.layouts.tallies.tally_sheet import without_sums
+from tally.ballots.layouts.tallies.team_names import is_sum, sums_up
 from tally.ballots.notes.in_names import note_in_name
 from tally.ballots.notes.unused import Unused
 from tally.ballots.notes.unused_sheets import whole_sheet

@@ -11,7 +11,7 @@ from tally.ballots.ballot_sheet import read_part, setting_of
 from tally.ballots.by_hand.across import votes_across
 from tally.ballots.hand_spellings import stroke_by_stroke
 from tally.ballots.layouts.layout import Part
-from tally.ballots.layouts.tallies.tally_blocks import is_sum
+from tally.ballots.layouts.tallies.team_names import is_sum
 from tally.ballots.reading import Reading
 from tally.ballots.remarks import Pile, says_faulty, says_void, speaks_of_ballots
 from tally.ballots.which_layout import parts_of

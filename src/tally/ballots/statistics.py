@@ -17,7 +17,8 @@ from tally.ballots.layouts.layout import WITHIN, Setting, best_contest, keys_of,
 from tally.ballots.layouts.like_figures import like_figures
 from tally.ballots.layouts.lists.names import headings_of_names
 from tally.ballots.layouts.long import headings_of
-from tally.ballots.layouts.tallies.tally_blocks import NUMBERS, blocks_of, number_said
+from tally.ballots.layouts.tallies.number_labels import NUMBERS, number_said
+from tally.ballots.layouts.tallies.tally_blocks import blocks_of
 from tally.ballots.other_tables import ballots_beside_figures, signs_beside_figures
 from tally.ballots.remarks import speaks_of_ballots
 from tally.ballots.tall_ballots import further_rows

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from tally.ballots.by_hand.labels import WITHHELD
 from tally.ballots.by_hand.results import all_approvals
 from tally.ballots.layouts.layout import WITHIN, keys_of, kind_of
-from tally.ballots.layouts.tallies.tally_blocks import is_label
+from tally.ballots.layouts.tallies.number_labels import is_label
 from tally.ballots.notes.own_words import most_ballots
 from tally.domain.count import AnyPile
 from tally.domain.election import Contest, Election

@@ -12,7 +12,7 @@ from itertools import islice, product
 from tally.ballots.by_hand.figures import noted_for_each
 from tally.ballots.by_hand.labels import VOTES, WITHHELD, is_other_list
 from tally.ballots.by_hand.results import approvals, teams_among
-from tally.ballots.layouts.tallies.tally_blocks import is_sum
+from tally.ballots.layouts.tallies.team_names import is_sum
 from tally.ballots.layouts.tallies.titled_teams import team_in_title
 from tally.ballots.other_team import ANOTHER_BOX, not_added, not_counted, team_called, teams_named
 from tally.ballots.team_column import TEAMS_IN_ALL

@@ -15,8 +15,10 @@ from tally.ballots.hand_spellings import are_strokes, in_figures
 from tally.ballots.headings import BOOKKEEPING, HEADER_WITHIN, HINTS, NEVER_READ, folded, row_sums
 from tally.ballots.heaps.equal_ballots import several_in_remark
 from tally.ballots.layouts.layout import Part
-from tally.ballots.layouts.tallies.tally_blocks import IN_STROKES, Block, blocks_of, is_label, is_sum
+from tally.ballots.layouts.tallies.number_labels import is_label
+from tally.ballots.layouts.tallies.tally_blocks import IN_STROKES, Block, blocks_of
 from tally.ballots.layouts.tallies.tally_cells import as_read
+from tally.ballots.layouts.tallies.team_names import is_sum
 from tally.ballots.notes.own_words import most_ballots
 from tally.ballots.remarks import Cell, Pile
 from tally.ballots.tally_checks.summary import team_columns

@@ -10,7 +10,8 @@ import numpy as np
 from tally.ballots.ballot_columns import NUMBER_HEADING, REMARK_HEADING
 from tally.ballots.layouts.arranging import Places
 from tally.ballots.layouts.long import headings_of
-from tally.ballots.layouts.tallies.tally_blocks import blocks_of, is_sum
+from tally.ballots.layouts.tallies.tally_blocks import blocks_of
+from tally.ballots.layouts.tallies.team_names import is_sum
 from tally.ballots.remarks import Pile
 from tally.ballots.traces.number_order import number_order
 from tally.domain.message import say

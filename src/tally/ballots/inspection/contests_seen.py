@@ -10,7 +10,7 @@ from pathlib import PurePath
 from tally.ballots.guessing.people import candidates_named
 from tally.ballots.inspection.files_seen import FileSeen, PartSeen
 from tally.ballots.layouts.office_titles import office_in
-from tally.ballots.layouts.tallies.tally_blocks import is_sum, sums_up
+from tally.ballots.layouts.tallies.team_names import is_sum, sums_up
 from tally.ballots.other_team import teams_named
 from tally.domain.frozen import frozen
 from tally.domain.kinds import Kind

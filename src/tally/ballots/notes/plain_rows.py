@@ -11,7 +11,7 @@ import numpy as np
 
 from tally.ballots.foot import is_called_total
 from tally.ballots.layouts.layout import kind_of
-from tally.ballots.layouts.tallies.tally_blocks import is_label
+from tally.ballots.layouts.tallies.number_labels import is_label
 from tally.ballots.weighty_words import weight
 from tally.domain.regex import regex
 from tally.names.normalise import name_key

@@ -14,7 +14,8 @@ from tally.ballots.foot import is_called_total
 from tally.ballots.form_headings import ACCOUNT
 from tally.ballots.headings import HINTS, NEVER_READ, folded, is_write_in
 from tally.ballots.layouts.layout import kind_of
-from tally.ballots.layouts.tallies.tally_blocks import blocks_of, is_label
+from tally.ballots.layouts.tallies.number_labels import is_label
+from tally.ballots.layouts.tallies.tally_blocks import blocks_of
 from tally.ballots.notes.unused import KEPT, Unused, as_notes, both_ends, quoted_line, texts_of
 from tally.ballots.remarks import BLANK_BALLOT, Pile
 from tally.ballots.rulings.rulings_file import COLUMNS, PICTURE

@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 
-from tally.ballots.layouts.tallies.tally_blocks import is_sum
+from tally.ballots.layouts.tallies.team_names import is_sum
 from tally.ballots.singled_out import names_put_out
 from tally.ballots.tally_checks.summary import cells_by_place
 from tally.ballots.worked_out import Cell, figures_worked_out

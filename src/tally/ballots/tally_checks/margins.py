@@ -11,8 +11,9 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from tally.ballots.by_hand.results import REMEDY
 from tally.ballots.hand_spellings import in_figures
 from tally.ballots.headings import folded
-from tally.ballots.layouts.tallies.tally_blocks import COUNTED_AGAIN, FIGURES, IN_STROKES
+from tally.ballots.layouts.tallies.tally_blocks import FIGURES, IN_STROKES
 from tally.ballots.layouts.tallies.tally_cells import figure_in
+from tally.ballots.layouts.tallies.team_names import COUNTED_AGAIN
 from tally.ballots.tally_checks.check_figures import out_of_step
 from tally.ballots.tally_checks.summary import Cell, cells_by_place, summary_of
 from tally.ballots.tally_checks.team_figures import team_figures

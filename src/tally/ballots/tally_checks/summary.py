@@ -11,8 +11,8 @@ from itertools import combinations
 
 import numpy as np
 
-from tally.ballots.layouts.tallies.tally_blocks import is_sum
 from tally.ballots.layouts.tallies.tally_cells import figure_in
+from tally.ballots.layouts.tallies.team_names import is_sum
 from tally.ballots.other_team import ANOTHER_BOX, teams_named
 from tally.domain.count import Tallied
 from tally.domain.election import Contest

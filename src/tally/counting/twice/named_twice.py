@@ -13,7 +13,7 @@ from pathlib import PurePosixPath
 
 from tally.ballots.files.versions import called
 from tally.ballots.layouts.layout import is_of
-from tally.ballots.layouts.tallies.tally_blocks import COUNTED_AGAIN
+from tally.ballots.layouts.tallies.team_names import COUNTED_AGAIN
 from tally.ballots.other_team import in_one_spelling, teams_named
 from tally.counting.pieces import PileCount
 from tally.counting.seen_numbers import doubles

@@ -9,7 +9,7 @@ from dataclasses import replace
 from typing import Any
 
 from tally.ballots.files.versions import called
-from tally.ballots.layouts.tallies.tally_blocks import COUNTED_AGAIN
+from tally.ballots.layouts.tallies.team_names import COUNTED_AGAIN
 from tally.ballots.rulings.rulings_file import FILE, left_in_folder, read_rulings
 from tally.ballots.rulings.words_of_rulings import left_over
 from tally.counting.canvass import Canvass, canvass_counts, preconditions, void_before_counting

@@ -8,7 +8,7 @@ from dataclasses import replace
 from itertools import accumulate, chain, combinations, groupby, islice
 from math import comb
 
-from tally.ballots.layouts.tallies.tally_blocks import is_sum
+from tally.ballots.layouts.tallies.team_names import is_sum
 from tally.ballots.other_team import are_other_teams, teams_named
 from tally.counting.canvass import Canvass, ContestResult, Pile
 from tally.counting.patterns import order_of

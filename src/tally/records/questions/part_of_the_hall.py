@@ -11,7 +11,7 @@ from collections.abc import Iterator, Sequence
 from math import comb, perm
 
 from tally.ballots.ballot_numbers import in_short
-from tally.ballots.layouts.tallies.tally_blocks import is_sum
+from tally.ballots.layouts.tallies.team_names import is_sum
 from tally.ballots.other_team import ANOTHER_BOX, teams_named
 from tally.counting.canvass import Canvass, Pile
 from tally.counting.seen_numbers import doubles

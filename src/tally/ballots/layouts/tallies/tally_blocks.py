@@ -2,18 +2,16 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import field, replace
-from functools import lru_cache
-from itertools import chain, pairwise
+from itertools import pairwise
 
 import numpy as np
 
 from tally.ballots.headings import folded
 from tally.ballots.layouts.layout import kind_of
-from tally.ballots.layouts.office_titles import office_in
-from tally.ballots.other_team import are_other_teams
+from tally.ballots.layouts.tallies.number_labels import NUMBERS, number_said
+from tally.ballots.layouts.tallies.team_names import names_a_team, team_above, team_beside, teams_abreast
 from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error
@@ -21,44 +19,23 @@ from tally.domain.regex import regex
 from tally.sheets.grid import Grid
 
 FIGURES = ("approve", "oppose", "abstain", "unclear")
-NUMBERS: Mapping[str, re.Pattern[str]] = {
-    "drawn": regex(r"(?:本组)?共?(领回|领取|收回)(选票)?(张数|票数|数)?[:：]?(\d{1,9})?张?"),
-    "valid": regex(r"(?:其中)?有效(选票|票)?(张数|票数|数)?[:：]?(\d{1,9})?张?"),
-    "invalid": regex(r"(?:其中)?(无效|废)(选票|票)?(张数|票数|数)?[:：]?(\d{1,9})?张?"),
-}
-_IN_EVERY_LABEL = frozenset("领收效废")  # one of them
 WRITE_INS = regex(r"(附:?|[二三23][、.]?)?另选(他人\d{0,2}|他?人员?(姓名|名单|(得票)?(情况|统计)?))[:：]?")
 MOST_PILES = 500
 MOST_ABREAST = 100  # piles side by side; each is looked at with the whole width of the sheet
 BELOW = 4  # rows under the people in which a number of ballots is looked for
-_SUM = regex(
-    r".{0,20}(合计|总计|共计|小计|累计|总数|总和|汇总)表?|(sub)?total|sum"
-    "|(总|全(镇|乡|街道|场)总?)(计票[单表]?|计票结果|得?票数|得票|结果|表)|选举结果报告单",
-    re.IGNORECASE,
-)
-_SO_FAR = regex("累计|[前至到]|[-—~～、]|一二")
-COUNTED_AGAIN = "复[核点查计]|重[计点数录]|再[点数]"
-_OF_A_TEAM = r"(第.{1,4}|[\d一二三四五六七八九十]{1,3})(计票)?组|.{1,6}代表团|列席\w{0,3}"
-_NAMED_TEAM = regex(rf"({_OF_A_TEAM})([（(]?({COUNTED_AGAIN})[)）]?)?|复点|重[计点数]")
-_TITLE = regex(rf"^(?!.*(至|[-—~～、]\s*第?.组|{COUNTED_AGAIN})).*([计唱]票|统计)[单表]")  # of one team's first count
 _OFFICE = regex(r"([党纪]工?委|委员|书记|代表|计票[单表])\s*$")
-_TEAM_IN_TITLE = regex(r"第[\d一二三四五六七八九十]{1,3}(?:计票)?组")
 _ONCE_MORE = regex("正字|[划画]记|大写")  # the same figure in strokes or in words is no second team
 IN_STROKES, _VOTES = regex(r"[（(]正[)）]"), regex("得?票数")
-_BLANK_LINE = regex(r"[\s_＿]{0,12}(\d{1,9})[\s_＿]{0,12}(?=张)")  # of a printed form, typed into
 _IN_ALL = regex("^(合计|总)|(合计|总计|总数)$")  # 赞成票合计 is 赞成, where no other column is
 _DIGIT = regex(r"\d")
-_SIGNS, _SIGNS_AND_SPACES = regex(r"[，,、；;。（）()]"), regex(r"[\s，,、；;。（）()]+")
-_TEAM_LABEL = regex(r"^((计票)?(组别|组名)|计票组$)[:：]?")
-_TEAM = regex(r"(计票)?(组别|小组|组名|计票组|票箱|组(?![长员织]))[:：_]*(.*?)_*(?:(?<=.)组长.*)?")
 
 
 @frozen
 class Block:
     """One team's figures: its heading row, where each figure stands, the rows of people, the first row after it.
 
-    Where teams stand side by side, `across` are the columns of this one, first and last, and `team` what stands over
-    them; the numbers of ballots stand in them too. `lines` are the rows where each number of ballots may stand.
+    `team` is what it is called, if anything. Where teams stand side by side, `across` are the columns of this one,
+    first and last; the numbers of ballots stand in them too. `lines` are the rows where each of those may stand.
     """
 
     row: int
@@ -112,19 +89,27 @@ def blocks_of(grid: Grid) -> list[Block]:
     if any(len(groups) > MOST_ABREAST for _, groups in heads):
         raise Problems([too_many_abreast(grid.place())])
     ends = [max(_last(grid, row, at) for at in {groups[0]["person"], groups[-1]["person"]}) for row, groups in heads]
-    blocks = []
+    blocks: list[Block] = []
     for at, (row, groups) in enumerate(heads):
         top = ends[at - 1] if at else 0
-        if len(groups) == 1:
-            blocks.append(Block(row, groups[0], ends[at], top))
-            continue
-        spans = [_across(group, groups) for group in groups]
-        whole = [(_begin(grid, row, first, spans[0][0]), last) for first, last in spans]
-        over = [_over(grid, top, row, columns) for columns in whole]
-        common = _team_of_all(over)
-        for group, across, words, columns in zip(groups, spans, over, whole, strict=True):
-            blocks.append(Block(row, group, ends[at], top, across, common or _team(words, over), whole=columns))
+        blocks += _named(grid, [Block(row, group, ends[at], top) for group in groups])
     return _with_lines(grid, blocks) if blocks else []
+
+
+def _named(grid: Grid, blocks: Sequence[Block]) -> Iterator[Block]:
+    """Yield the blocks under one row of headings, each with its columns and the name of its team."""
+    row, above = blocks[0].row, range(blocks[0].top, blocks[0].row)
+    if len(blocks) == 1:
+        teams = [team_above(grid, above)]
+    else:
+        spans = [_across(block.columns, [one.columns for one in blocks]) for block in blocks]
+        begins = [_begin(grid, row, first, spans[0][0]) for first, _ in spans]
+        teams = teams_abreast(grid, above, spans, begins)
+        placed = zip(blocks, spans, begins, strict=True)
+        blocks = [replace(block, across=span, whole=(begin, span[1])) for block, span, begin in placed]
+    for block, team in zip(blocks, teams, strict=True):
+        people = [line for line in range(row + 1, block.end) if not team and grid.text(line, block.columns["oppose"])]
+        yield replace(block, team=team or team_beside(grid, row, people, block.whole or (0, grid.columns - 1)))
 
 
 def too_many_piles(where: str) -> Problem:
@@ -170,73 +155,6 @@ def _with_lines(grid: Grid, blocks: Sequence[Block]) -> list[Block]:
 
 def _has(grid: Grid, rows: Iterable[int], kind: str) -> bool:
     return any(number_said(text, kind) is not None for row in rows for text in grid.row_texts(row))
-
-
-@lru_cache(maxsize=4096)
-def number_said(text: str, kind: str) -> str | None:
-    """Return the number of ballots that a text gives under its label, "" where it is the label alone, else None.
-
-    >>> [number_said(text, "valid") for text in ("有 效 票", "第一组（领回选票 12 张，有效 11 张）", "有效期")]
-    ['', '11', None]
-    """
-    if _IN_EVERY_LABEL.isdisjoint(text):
-        return None
-    text = _BLANK_LINE.sub(r"\1", text)
-    bare = "".join(text.split())
-    if match := NUMBERS[kind].fullmatch(bare):
-        return match[match.re.groups] or ""
-    if not (bare and _DIGIT.search(bare)):
-        return None
-    parts = (NUMBERS[kind].fullmatch(part) for part in (*_SIGNS.split(bare), *_SIGNS_AND_SPACES.split(text)))
-    return next((number for match in parts if match and (number := match[match.re.groups])), None)
-
-
-def is_sum(name: str) -> bool:
-    """Tell whether what a team or a sheet is called says that its figures are the sums of others.
-
-    >>> is_sum("合 计"), is_sum("计票汇总表"), is_sum("第二次（累计）"), is_sum("第一组")
-    (True, True, True, False)
-    """
-    return _SUM.fullmatch(folded(name)) is not None or "累计" in name
-
-
-def sums_up(name: str, others: Sequence[str]) -> bool:
-    """Tell whether figures so called are the sum of the `others` beside them, and not those of one more team.
-
-    >>> [sums_up(name, ["一组", "二组"]) for name in ("汇总", "三组汇总表", "二组小计", "前三组合计")]
-    [True, False, True, True]
-    """
-    if not is_sum(name):
-        return False
-    return not others or bool(_SO_FAR.search(name)) or not all(are_other_teams(name, other) for other in others)
-
-
-def team_above(grid: Grid, block: Block) -> str:
-    """Return the name of the team, which stands over its figures or beside them; "" where nothing does."""
-    if block.across is not None:
-        return block.team
-    for row in range(block.top, block.row):
-        texts = grid.row_texts(row)
-        for column, text in enumerate(texts):
-            match = _TEAM.fullmatch("".join(text.split()))
-            if match:
-                beside = grid.text(row, column + 1).strip()
-                return match[3] or beside
-            if _NAMED_TEAM.fullmatch("".join(text.split())):
-                return text.strip()
-    above = [text for row in range(block.top, block.row) for text in grid.row_texts(row)]
-    titled = (_TEAM_IN_TITLE.findall("".join(text.split())) for text in above if _TITLE.search(text))
-    teams = (found[0] for found in titled if len(found) == 1)
-    return next(chain((text.strip() for text in above if is_sum(text)), teams, _team_beside(grid, block)), "")
-
-
-def _team_beside(grid: Grid, block: Block) -> Iterator[str]:
-    """Yield the one team that a column 组别 names beside the people."""
-    for column, heading in enumerate(grid.row_texts(block.row)):
-        if (said := _TEAM.fullmatch("".join(heading.split()))) and not said[3]:
-            rows = (row for row in range(block.row + 1, block.end) if grid.text(row, block.columns["oppose"]))
-            teams = {grid.text(row, column).strip() for row in rows} - {""}
-            yield from teams if len(teams) == 1 else ()
 
 
 def _kinds(headings: Sequence[str]) -> list[str]:
@@ -302,35 +220,6 @@ def _begin(grid: Grid, row: int, first: int, leftmost: int) -> int:
     return first
 
 
-def _over(grid: Grid, top: int, row: int, across: tuple[int, int]) -> list[str]:
-    """Return the words over a team that stands beside others, the nearest first, but its numbers of ballots."""
-    found = []
-    for line in range(row - 1, top - 1, -1):
-        texts = [_TEAM_LABEL.sub("", text.strip()) for text in grid.row_texts(line)[across[0] : across[1] + 1]]
-        named = [text for text in texts if text and kind_of(text) != "person"]
-        if named and not is_label(named[0]):
-            found.append("".join(named) if named[0] == "第" else named[0])
-    return found
-
-
-def _team_of_all(over: Sequence[Sequence[str]]) -> str:
-    """Return the one team that is named over tables each of which is of another committee; else ""."""
-    offices = {next(filter(None, map(office_in, words)), "") for words in over} - {""}
-    teams = {text for words in over for text in words if _NAMED_TEAM.fullmatch("".join(text.split()))}
-    return teams.pop() if len(offices) == len(over) and len(teams) == 1 else ""
-
-
-def _team(own: Sequence[str], others: Sequence[Sequence[str]]) -> str:
-    """Return which of the words over a team is its name: one made like a name, else the nearest of its own."""
-    named = (text for text in own if _NAMED_TEAM.fullmatch("".join(text.split())))
-    return next(named, "") or next((text for text in own if sum(text in words for words in others) < 2), "")
-
-
-def is_label(text: str) -> bool:
-    """Tell whether a text is 领回, 有效 or 无效, with its number or without, and no more."""
-    return any(pattern.fullmatch("".join(text.split())) for pattern in NUMBERS.values())
-
-
 def _last(grid: Grid, row: int, person: int) -> int:
     for line in range(row + 1, grid.rows):
         texts = grid.row_texts(line)
@@ -341,7 +230,7 @@ def _last(grid: Grid, row: int, person: int) -> int:
             continue  # 姓名 | 得票数
         elif (
             (kind_of(texts[person]) == "person" and not _heads_write_ins(texts, person))
-            or _names_a_team(texts)
+            or names_a_team(texts)
             or _is_a_title(grid, line)
         ):
             return line
@@ -372,10 +261,3 @@ def _is_a_title(grid: Grid, row: int) -> bool:
     first, *others = filter(None, grid.row_texts(row))
     below = range(row + 1, grid.rows)[:BELOW]
     return not others and _OFFICE.search(first[-20:]) is not None and any(_head(grid, line) for line in below)
-
-
-def _names_a_team(texts: Sequence[str]) -> bool:
-    """Tell whether a row says whose figures follow and holds none itself."""
-    bare = ["".join(text.split()) for text in texts if text.strip()]
-    named = _NAMED_TEAM.fullmatch(bare[0]) or _TEAM.fullmatch(bare[0])
-    return named is not None and not any(text.isdecimal() for text in bare)

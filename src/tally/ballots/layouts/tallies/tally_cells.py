@@ -6,7 +6,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from itertools import pairwise
 
 from tally.ballots.hand_spellings import STROKES, are_strokes
-from tally.ballots.layouts.tallies.tally_blocks import FIGURES, NUMBERS, Block, number_said
+from tally.ballots.layouts.tallies.number_labels import NUMBERS, number_said
+from tally.ballots.layouts.tallies.tally_blocks import FIGURES, Block
 from tally.ballots.remarks import NOTHING
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, error, warning
@@ -28,8 +29,10 @@ def has_numbers(grid: Grid, block: Block) -> bool:
 
 def labelled(grid: Grid, block: Block, kind: str) -> tuple[int, str] | Problem:
     """Return the number written in or beside its label, and where it stands."""
-    first, last = block.whole or (0, grid.columns - 1)
-    own = [row for row in block.lines[kind] if _has_own(grid.row_texts(row)[first : last + 1], kind)]
+    # Over the first team's 序号 the whole hall's number may stand, so the columns of the figures are asked first.
+    for first, last in (block.across or (0, grid.columns - 1), *filter(None, [block.whole])):
+        if own := [row for row in block.lines[kind] if _has_own(grid.row_texts(row)[first : last + 1], kind)]:
+            break
     for row in sorted(own or block.lines[kind], key=lambda row: _how_general(grid.row_texts(row), kind)):
         texts = grid.row_texts(row)
         for column, text in enumerate(texts[: last + 1]):

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from tally.ballots.layouts.tallies.tally_blocks import NUMBERS, Block
+from tally.ballots.layouts.tallies.number_labels import NUMBERS
+from tally.ballots.layouts.tallies.tally_blocks import Block
 from tally.domain.count import CandidateCount
 from tally.domain.election import Contest
 from tally.domain.message import say

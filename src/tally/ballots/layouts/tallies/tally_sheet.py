@@ -14,18 +14,9 @@ from tally.ballots.about_candidates import PERSONAL
 from tally.ballots.hand_spellings import in_figures
 from tally.ballots.headings import folded
 from tally.ballots.layouts.layout import WITHIN, Part, Setting, best_contest, keys_of, kind_of, named_contest
-from tally.ballots.layouts.tallies.tally_blocks import (
-    FIGURES,
-    WRITE_INS,
-    Block,
-    blocks_of,
-    figure_of,
-    is_sum,
-    sums_up,
-    team_above,
-    votes_column,
-)
+from tally.ballots.layouts.tallies.tally_blocks import FIGURES, WRITE_INS, Block, blocks_of, figure_of, votes_column
 from tally.ballots.layouts.tallies.tally_cells import has_numbers
+from tally.ballots.layouts.tallies.team_names import is_sum, sums_up
 from tally.ballots.layouts.tallies.team_pile import called, candidates_of, team_pile
 from tally.ballots.layouts.tallies.titled_teams import titled_twice
 from tally.ballots.layouts.tallies.whose_figures import of_other_people
@@ -62,7 +53,7 @@ def tally_sheet(grid: Grid, contests: Sequence[Contest], setting: Setting) -> li
     found: dict[str, tuple[Contest, list[Tallied], list[Problem]]] = {}
     read: list[tuple[Block, Contest]] = []
     for number, block in enumerate(blocks, start=1):
-        label = team_above(grid, block) or (str(number) if len(blocks) > 1 else "")
+        label = block.team or (str(number) if len(blocks) > 1 else "")
         if is_sum(label) and len(blocks) == 1 and teams_named(grid.sheet) and not is_sum(grid.sheet):
             label = ""  # 计票汇总表 over one team's figures
         if is_sum(label) and not _filled(grid, block):

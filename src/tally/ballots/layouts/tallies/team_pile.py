@@ -9,21 +9,14 @@ import numpy as np
 
 from tally.ballots.headings import folded
 from tally.ballots.layouts.layout import keys_of
+from tally.ballots.layouts.tallies.number_labels import NUMBERS, is_label
 from tally.ballots.layouts.tallies.tallied_names import (
     counted_all_the_same,
     may_be_somebody,
     no_one_person,
     units_beside,
 )
-from tally.ballots.layouts.tallies.tally_blocks import (
-    FIGURES,
-    NUMBERS,
-    WRITE_INS,
-    Block,
-    is_label,
-    votes_column,
-    write_in_label,
-)
+from tally.ballots.layouts.tallies.tally_blocks import FIGURES, WRITE_INS, Block, votes_column, write_in_label
 from tally.ballots.layouts.tallies.tally_cells import figures_of, labelled, more_void_below, says_a_number
 from tally.ballots.layouts.tallies.tally_identities import adds_up, identities
 from tally.ballots.layouts.tallies.write_in_rows import against_the_named, more_figures, table_of_write_ins

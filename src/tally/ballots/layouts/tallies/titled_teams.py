@@ -9,7 +9,8 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 
-from tally.ballots.layouts.tallies.tally_blocks import COUNTED_AGAIN, Block
+from tally.ballots.layouts.tallies.tally_blocks import Block
+from tally.ballots.layouts.tallies.team_names import COUNTED_AGAIN
 from tally.ballots.other_team import in_one_spelling
 from tally.domain.election import Contest
 from tally.domain.message import say

@@ -179,3 +179,18 @@ def test_the_last_whom_many_chose_and_nobody_crossed_out(against: int, asked: bo
 def test_what_a_list_says_in_brackets(note: str, asked: bool, tmp_path: Path) -> None:
     said = tally("verify-margin", cwd=a_folder(tmp_path, names=(*PEOPLE[:4], f"钱夏至（{note}）"))).err
     assert (f"写着“{note}”" in said) == asked
+
+
+@pytest.mark.parametrize(
+    ("heading", "cells", "note"),
+    [
+        ("预选名次", (1, 2, 3, 4, 4), ""),
+        ("人员类别", (*["正式干部"] * 4, "村干部"), ""),
+        ("序号", (1, 2, 3, 4, 5), "（党委委员候选人）"),
+    ],
+)
+def test_an_honest_list_is_not_asked_about(heading: str, cells: tuple[object, ...], note: str, tmp_path: Path) -> None:
+    rows = [(heading, "姓名"), *zip(cells, (name + note for name in PEOPLE), strict=True)]
+    a_workbook(a_folder(tmp_path) / "candidates.xlsx", {"党委委员": rows})
+    run = tally("verify-margin", cwd=tmp_path)
+    assert (run.status, "注意" in run.err) == (0, False), run.err

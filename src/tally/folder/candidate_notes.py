@@ -79,7 +79,7 @@ _POINTS = regex(
 _IN_PLACE_OF = regex(  # it is the other one who has left
     r"^[系现]?(?:[接顶代]替|接任)(?![人者为:：])[^，,；;。]{1,12}的[^，,；;。由被后（(]{2,3}(?:同志)?(?:[，,；;。]|$)"
 )
-_OF_NO_CANDIDATE = regex("另选|列席|^群众$|^[党纪]委(委员)?候选人$")  # in brackets behind a name
+_OF_NO_CANDIDATE = regex("另选|列席|^群众$")  # in brackets behind a name
 _SIGNED = regex(r"(?!.?[选出]人)\w{2,3}人[:：]")
 _MERGED = 50  # columns
 _LONGEST = 20  # characters; longer texts in columns of other names tell of a life
@@ -253,7 +253,7 @@ def _odd_ones(table: Table, rows: Sequence[Row], headings: Iterable[tuple[int, s
             odd = ((row, text) for row, text, kind in zip(rows, texts, kinds, strict=True) if kind != usual)
             for row, text in odd:
                 lacks = not any(map(str.isalnum, text)) and (text or usual != "0" or "票" in heading)
-                lacks = lacks or (usual.startswith("正式") and not re.search("正式|书记", text))
+                lacks = lacks or (usual in ("正式", "正式候选人", "正式人选") and not re.search("正式|书记", text))
                 if lacks or puts_in_doubt(text) or (_PASSES.fullmatch(usual) and usual not in text):
                     yield row.number, f"{heading}：{text or '—'}"
 

@@ -172,8 +172,9 @@ def _proposed_for_the_other(table: Table, rows: Sequence[Row], kind: Kind) -> It
     for row in rows if kind in _OTHER_BODY else ():
         both = any(holds_office(row[key], "书记", Kind.JW) for key in ("post", "position"))
         remedy = say("只是另一种选票的候选人，移到那张名单；两种都是的，不用改")
-        if "候选人" in row["remark"] and _OTHER_BODY[kind].fullmatch(row["remark"]) and not both:
-            found = say("{name}的备注写着“{remark}”，名单上仍算候选人", name=row["name"], remark=row["remark"])
+        notes = (note for note in (row["remark"], normalise(row["name"]).note) if _OTHER_BODY[kind].fullmatch(note))
+        if (note := next((note for note in notes if "候选人" in note), "")) and not both:
+            found = say("{name}的备注写着“{remark}”，名单上仍算候选人", name=row["name"], remark=note)
             yield warning("T281", table.place(row.number, row.columns["name"]), found, remedy)
         elif (
             _OTHER_POST[kind].fullmatch(re.sub("[(（][专兼]职[)）]", "", row["post"]))

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
-from tally.folder.columns import Row
+from tally.folder.columns import UNUSED, Row
 from tally.sheets.table import Flaw, Table
 
 _SHORT = ("gender", "ethnic_group", "born")
@@ -21,12 +21,13 @@ def out_of_line(table: Table, rows: Sequence[Row], said: set[int]) -> Iterator[P
         numbers = [table.text(row.number, column).rstrip(".、") for row in rows]
         if numbers[:_TELLING] == ["1", "2", "3"]:
             merged = table.merged_down(column, rows[0].number)  # two rows under one number are one person
+            serial = table.text(rows[0].number - 1, column).strip().casefold() in UNUSED  # ranks may be equal
             for at in range(_TELLING, len(rows)):
                 before, row, number = rows[at - 1], rows[at], numbers[at]
                 apart = not number and (row.number > before.number + 1 or row.number in merged)
                 apart |= not number and _runs_on(row, (*rows[:_TELLING], before))
                 apart |= not number and _is_passed_over(numbers, at)
-                apart |= number.isdecimal() and number == numbers[at - 1]  # in the place of the one above
+                apart |= serial and number.isdecimal() and number == numbers[at - 1]  # in the place of the one above
                 if number == "1" or number.isalpha() or apart:
                     found = say("序号到“{name}”这一行接不上了，这个人和下面的人仍算候选人", name=row["name"][:30])
                     remedy = say("是别的名单、签名的，移出这张工作表；是候选人的，把序号接着编")

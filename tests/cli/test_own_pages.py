@@ -114,6 +114,15 @@ def test_a_committee_that_is_counted_elsewhere(tmp_path: Path) -> None:
     assert (run.json["open"], codes(run), first_row(town, "党委委员")) == (0, ["T831"], "○___")
 
 
+def test_a_specimen_is_no_other_committee(tmp_path: Path) -> None:
+    town = a_town(tmp_path)
+    edit_settings(town, ("boxes = 0", "boxes = 1"))
+    specimen, below = table([["示例", "○", "×"], ["姓名", "张三", "李四"]], LOWER), LOWER + 3 * HIGH
+    (page,) = printed(town / "own.pdf", across() + specimen + table([["符号", ""], ["另选人", ""]], below))
+    run = scan(town, [circled(page, (TOP, 1), (below, 1), (below + HIGH, 1))])
+    assert (run.json["open"] > 0, "别人姓名" in run.out) == (True, False)
+
+
 def test_why_the_second_committee_is_not_read(tmp_path: Path) -> None:
     town = a_town(tmp_path, both=True)
     a_workbook(town / "others.xlsx", {"纪委委员": [("姓名",), *zip((*OTHERS, "林立夏"))]})

@@ -32,7 +32,8 @@ def of_others(cells: Sequence[FormCell], texts: Texts, contest: Contest, others:
     for table in _tables(cells) if texts else ():
         words = {cell: texts[cell] for cell in table if cell in texts}
         own, *more = (len(people_in(words, one)) for one in (contest, *others))
-        strangers = 0 if own else sum(map(is_likely_name, words.values()))  # of a contest that is counted elsewhere
+        # Names with boxes to fill are of a contest that is counted elsewhere; with drawn signs, a specimen.
+        strangers = 0 if own else min(sum(map(is_likely_name, words.values())), len(table) - len(words))
         more.append(strangers * (strangers > 1))
         above = [known for known in theirs if _overlap(known, table)]
         theirs[table] = max(more) > own if own or any(more) or not above else theirs[above[-1]]

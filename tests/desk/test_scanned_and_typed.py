@@ -61,6 +61,16 @@ def test_the_typed_are_ruled_on_while_the_scan_is_short(
     assert "甲一" in page.inner_text("main")
 
 
+def test_a_committee_that_is_scanned_and_typed(page: Any, start: Callable[..., Started], tmp_path: Path) -> None:
+    book = load_workbook(path := a_desk(tmp_path).folder / "scan/ballots.xlsx")
+    book["党委委员"].append((1, *TEN[0]))
+    book.save(path)
+    page.goto(start(tmp_path).addresses["count"])
+    page.get_by_role("button", name="计票").click()
+    page.get_by_text("既在计票台录了").wait_for()
+    assert ("per-file" in page.inner_text("main"), (tmp_path / "out/result.json").exists()) == (False, False)
+
+
 def test_the_typed_committee_may_be_typed_twice(tmp_path: Path) -> None:
     type_in(desk := a_desk(tmp_path), *TEN[:-1], "？○○×", typist="乙")
     counted = tally("count", *write_ballots(desk, desk.election()), cwd=tmp_path)

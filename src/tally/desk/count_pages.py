@@ -20,7 +20,7 @@ from tally.desk.entry_pages import EntryPages
 from tally.desk.outdated import count_again
 from tally.desk.prepared_votes import FOLDER as LATER_VOTES
 from tally.desk.renumbering import renumber
-from tally.desk.scanned import scan_left_out, scanned_ballots
+from tally.desk.scanned import scan_left_out, scanned_and_typed, scanned_ballots
 from tally.desk.shift import stories
 from tally.desk.spellings import with_its_ballots
 from tally.desk.wire import as_sent
@@ -157,8 +157,10 @@ class CountPages:
         try:
             canvass, record = count_election(election, paths)
         except Problems as refused:
-            more = [mend_it_there()] if "theirs" in answers else scan_left_out(self.desk, election)
-            raise Problems([*refused.problems, *more]) from None
+            if "theirs" in answers:
+                raise Problems([*refused.problems, mend_it_there()]) from None
+            why = scanned_and_typed(self.desk, election, refused.problems)
+            raise Problems([*why, *scan_left_out(self.desk, election)]) from None
         thoughts = after_counting(canvass, record)
         _, told = publish(record, self.desk.folder / OUT, election, paths, typed=canvass.typed, asked=bool(thoughts))
         lasting = (one for one in told if not one.place.startswith(f"{LATER_VOTES}/"))  # those are put right here

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from itertools import chain
 from pathlib import Path
@@ -14,7 +14,7 @@ from tally.ballots.rulings.rulings_file import SHEET, open_lines, read_rulings
 from tally.desk.desk import FIRST
 from tally.domain.election import Contest, Election
 from tally.domain.message import say
-from tally.domain.problem import Problem, Problems, warning
+from tally.domain.problem import Problem, Problems, error, warning
 from tally.domain.ruling import Ruling
 from tally.records.store import SCANS
 from tally.sheets.workbook import open_workbook
@@ -38,11 +38,27 @@ def scanned_ballots(desk: Desk, election: Election) -> Path | None:
 def scanned_contests(desk: Desk, election: Election) -> tuple[Contest, ...]:
     """Return the contests of which the scan has more pages than were typed: one committee's ballots may be scanned and
     the other's typed, of which one has strayed into the stack."""
+    pages = _pages(desk)
+    return tuple(one for one in election.contests if pages[one.office] > len(desk.typed(one, FIRST).ballots))
+
+
+def _pages(desk: Desk) -> Counter[str]:
+    """Return how many pages were scanned of each office."""
     with suppress(Problems):
         if SCANNED_PAGES in (book := open_workbook(desk.folder / SCANS / BALLOTS, BALLOTS)).sheet_names:
-            pages = Counter(chain(*book.table(SCANNED_PAGES).rows))
-            return tuple(one for one in election.contests if pages[one.office] > len(desk.typed(one, FIRST).ballots))
-    return ()
+            return Counter(chain(*book.table(SCANNED_PAGES).rows))
+    return Counter()
+
+
+def scanned_and_typed(desk: Desk, election: Election, refused: Sequence[Problem]) -> list[Problem]:
+    """Return why a count was `refused`, but for numbers that stand twice because a typed contest is in the scan too:
+    that is said instead (T847). To number each file by itself, as the command advises, would count both."""
+    pages = _pages(desk) if scanned_ballots(desk, election) else Counter()
+    both = tuple(one.office for one in election.contests if pages[one.office] and desk.typed(one, FIRST).ballots)
+    others = [problem for problem in refused if not (both and problem.code == "T355")]
+    found = say("{offices}的票既在计票台录了，扫描的文件里也有", offices=both)
+    remedy = say("只能留一份：用表格软件删去这份文件里这种选票的各行，或在录入页删去录的票，再按“计票”")
+    return [*[error("T847", f"{SCANS}/{BALLOTS}", found, remedy)] * (len(others) < len(refused)), *others]
 
 
 def scan_left_out(desk: Desk, election: Election) -> Iterator[Problem]:

@@ -27,7 +27,7 @@ _LEAVES = regex(
     "|取消.{0,6}资格|资格已?被?取消|退选|不再?参加[本这]次(换届)?选举"
 )
 _STRUCK_OFF = regex(
-    "取消(.{0,3}(候选人|参选|提名))?资格|不再?(作为|列为|列入)(正式)?(候选人|人选)|撤回提名|(不再?参加|退出)[本这]次(换届)?选举"
+    "取消(.{0,3}(候选人|参选|提名))?资格|不再?(作为|列为|列入)(正式)?(候选人|人选)|撤回提名|(不再?参加[本这]次|退出([本这]次)?)(换届)?选举"
 )  # under any heading
 _MAY_NOT = regex("得票无效|不再?参(选|加选举)|预备党员|留党[察查]看|[无没]有?被选举权")
 _DENIES = regex(
@@ -62,6 +62,7 @@ _FAILS = regex(
 _PASSES = regex("[√是有1]|通过|同意|正式|合格")
 _STANDING = regex(
     "[候参当]选|结果|状态|正式|批复|[审报]批|批准|同意|确定|列入|上票|序号|票上?的?[顺次]序|类[别型]|性质|资格|被选举权|^(是否|已)提名$"
+    "|通过|审[定议]|入[围选]|确认"
 )  # headings
 _OF_MOVES = regex("进退|去留|留转|(调整|安排|使用)(意见|建议|方案)")  # headings
 _MOVES_OUT = regex("拟?(退任?|转[出任岗]?|去|改非|改任(非领导|.级).{0,4}|转任职级.{0,4}|退休|退二线|另有任用)")
@@ -169,12 +170,14 @@ def doubting_notes(table: Table, rows: Sequence[Row], candidates: Sequence[Candi
     above = (
         cell for n, row in enumerate(table.rows[: max(listed, default=0)]) if n not in listed for cell in enumerate(row)
     )
-    heads = [(at, text) for at, text in above if len(text) <= 8 and not _OF_A_LIFE.search(text)]
+    over = [(at, text) for at, text in above if not _OF_A_LIFE.search(text)]
+    heads = [(at, text) for at, text in over if len(text) <= 8]
+    questions = [(at, text) for at, text in over if 8 < len(text) <= _LONGEST and "是否" in text]
     states = {at for at, text in heads if _STATE.search(text)}
     headed = {at for at, _ in around}
     leaving = {at: text for at, text in heads if _LEAVES.search(text) and not _POINTS.search(text)}  # 是否退出
     read = {*rows[0].columns.values()} if rows else ()
-    standing = [(at, text) for at, text in heads if at not in read and _STANDING.search(text)]
+    standing = [(at, text) for at, text in (*heads, *questions) if at not in read and _STANDING.search(text)]
     moving = [(at, text) for at, text in heads if _OF_MOVES.search(text)]
     odd = dict((*_not_chosen(table, rows), *_odd_ones(table, rows, standing))) if rows else {}
     common = Counter(text.strip() for row in rows for text in {*table.rows[row.number]})
@@ -260,13 +263,17 @@ def _odd_ones(table: Table, rows: Sequence[Row], headings: Iterable[tuple[int, s
 
 def _not_chosen(table: Table, rows: Sequence[Row]) -> Iterator[tuple[int, str]]:
     """Yield those of a long list, however many, who were not carried on: no tick under 列为正式候选人, or 初步人选
-    where others are called more."""
+    where others are called more, or not named again under such a heading."""
     headings = enumerate(map(str.strip, table.rows[rows[0].number - 1]))
     for at, heading in (one for one in headings if _STANDING.search(one[1])):
         shown = table.merged_down(at, rows[0].number)
         texts = by_group([shown.get(row.number) or table.text(row.number, at) for row in rows])
         ticked = _CHOSEN.search(heading) and any(text in _YES for text in texts)
         staged = any(map(_LATER_STAGE.fullmatch, texts))
+        again = {normalise(text).key for text in texts if len(text) <= _LONGEST}
+        absent = [row for row in rows if normalise(row["name"]).key not in again]
+        if 2 * len(absent) < len(rows) and not _OF_A_LIFE.search(heading):
+            yield from ((row.number, f"{heading}：—") for row in absent)
         for row, text in zip(rows, texts, strict=True):
             if (ticked and not any(map(str.isalnum, text)) and text not in _YES) or (staged and "初步" in text):
                 yield row.number, f"{heading}：{text or '—'}"

@@ -98,16 +98,8 @@ def read_candidates(table: Table, leaders: Sequence[str] = (), kind: Kind = Kind
     problems += [one for one in unlike_names([row["name"] for row in rows], places) if one.place not in asked]
     if not candidates and not errors_among(problems):
         problems.append(error("T262", place(table.file, table.sheet), say("候选人名单是空的"), say("每人一行填写姓名")))
-    problems += [
-        warning(
-            "T279",
-            where,
-            say("{name}的备注写着“{remark}”，名单上仍算候选人", name=candidate.name, remark=remark[:20]),
-            say('退出的，在 [[contest]] 写 withdrawn = ["{name}"]；没有退出的，改正备注', name=candidate.name),
-        )
-        for candidate, remark, where in zip(candidates, doubting_notes(table, rows, candidates), places, strict=True)
-        if remark
-    ]
+    notes = zip(rows, candidates, doubting_notes(table, rows, candidates), strict=True)
+    problems += (_in_doubt(table, sheet.header, row, who.name, note) for row, who, note in notes if note)
     problems += [
         warning(
             "T279",
@@ -164,6 +156,18 @@ def called_the_other_s(table: Table, kind: Kind, sheets: Sequence[str]) -> Itera
         found = say("这张名单叫“{text}”，却当作另一种选票的候选人读入了", text=text[:30])
         remedy = say("核对 election.toml 里 candidates 的 # 后面写的表名，和表里的人；只是名称写错的，改正名称")
         yield warning("T281", place(table.file, table.sheet), found, remedy)
+
+
+def _in_doubt(table: Table, header: int, row: Row, name: str, note: str) -> Problem:
+    """Warn of a note that puts a candidacy in doubt (T279), and name its column where that is not 备注."""
+    found = say("{name}的备注写着“{remark}”，名单上仍算候选人", name=name, remark=note[:20])
+    mend = say("改正备注")
+    cells = ((head.strip(), table.text(row.number, at)) for at, head in enumerate(table.rows[header]))
+    headings = [head for head, text in cells if head and (note in text or note.startswith(f"{head}："))]
+    if len(headings) == 1 and note != row["remark"]:
+        mend = say("改正“{heading}”一列", heading=headings[0][:20])
+    remedy = say('退出的，在 [[contest]] 写 withdrawn = ["{name}"]；没有退出的，{mend}', name=name, mend=mend)
+    return warning("T279", table.place(row.number, row.columns["name"]), found, remedy)
 
 
 def _proposed_for_the_other(table: Table, rows: Sequence[Row], kind: Kind) -> Iterator[Problem]:

@@ -124,7 +124,8 @@ def _in_columns(table: Table, cells: _Cells) -> Iterator[Apart]:
             words = f"{heading.strip()}：{'、'.join(low.values())}"
             yield from [Apart(where, words, (*low,), gone=False)] if 0 < len(low) <= few else ()
         elif all(map(_YES.fullmatch, filled.values())) and 0 < len(odd := min((*filled,), without, key=len)) <= few:
-            describes = OF_A_LIFE.search(heading) or not puts_in_doubt(heading.strip())
+            # What describes the many who have it may be what the few who lack it need.
+            describes = OF_A_LIFE.search(heading) or (odd is not without and not puts_in_doubt(heading.strip()))
             yield from () if describes else [Apart(where, heading.strip(), odd, gone=False)]
 
 

@@ -42,7 +42,7 @@ from tally.records.questions.look_first import look_first
 from tally.records.sealed.seal_check import check_seal
 from tally.records.seasons.as_before import as_before, ballots_before
 from tally.records.seasons.make_up import NOBODY, MakeUp, make_up
-from tally.records.seasons.sent_again import left_outside, votes_twice, which_vote
+from tally.records.seasons.sent_again import figures_twice, left_outside, votes_twice, which_vote
 from tally.records.store import FILE as RECORD
 from tally.records.store import read_record
 from tally.settings.toml_file import misnamed
@@ -148,6 +148,7 @@ class Line:
     rehearsal: bool = False
     doubtful: bool = False  # rulings may yet elect others
     vote: tuple[str, ...] = ()  # what tells it from every other vote
+    figure_codes: tuple[str, ...] = ()
     unused: tuple[Unused, ...] = ()
     to_look_at: tuple[Message, ...] = ()  # ballots of a single entry that decide a seat, if they were mistyped
 
@@ -233,7 +234,8 @@ def count_season(
     with engine(Load(len(folders), sum(_size(folder) + A_FOLDER for folder in folders))) as executor:
         lines = run(executor, count_folder, [(root, folder, second, resume, (*unused,)) for folder in folders], tell)
     twice = votes_twice([(line.folder, line.vote, line.check_code) for line in lines])
-    said = (*unused.values(), *twice, *left_outside(root, folders))
+    alike = figures_twice((line.folder, line.unit, line.figure_codes) for line in lines)
+    said = (*unused.values(), *twice, *alike, *left_outside(root, folders))
     return Season(tuple(_written_here(root, line) for line in lines), said)
 
 
@@ -372,6 +374,7 @@ def _line(
         rehearsal=rehearsal,
         doubtful=any(contest["doubtful"]["could_change_result"] for contest in contests),
         vote=() if rehearsal else which_vote(election),
+        figure_codes=tuple(contest["figure_code"] for contest in electing if contest.get("figure_code")),
     )
 
 

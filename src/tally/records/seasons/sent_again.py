@@ -44,6 +44,19 @@ def votes_twice(counted: Iterable[tuple[str, tuple[str, ...], str]]) -> Iterator
         yield warning("T873", names[0], found, say("只留最后报来的一个，再计票；不是同一次的，改正 title"))
 
 
+def figures_twice(counted: Iterable[tuple[str, str, Iterable[str]]]) -> Iterator[Problem]:
+    """Warn of units with the same candidates and the same votes for each (T322): one's folder was made from the
+    other's, and still has its files. `counted` are folder, unit and the codes of its figures."""
+    folders: dict[str, dict[str, str]] = defaultdict(dict)
+    for folder, unit, codes in counted:
+        for code in codes:
+            folders[code].setdefault(unit, folder)
+    for same in dict.fromkeys(tuple(units.values()) for units in folders.values() if len(units) > 1):
+        names = (*same[:_NAMED], *("…",) * (len(same) > _NAMED))
+        found = say("{count}个单位的候选人和各人的得票完全相同：{names}", count=len(same), names=names)
+        yield warning("T322", same[1], found, say("目录是复制来的，换上本单位的候选人名单和录入表，再计票"))
+
+
 def left_outside(root: Path, folders: Sequence[Path]) -> Iterator[Problem]:
     """Warn of sheets, texts, settings and archives outside the elections' folders, called after one, or as ballots and
     rulings are (T873)."""

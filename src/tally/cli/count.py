@@ -214,6 +214,7 @@ def count_place(
     from tally.records.afterwards.second_thoughts import not_counted
     from tally.records.atomic import write_atomically
     from tally.records.beside.barred_elsewhere import barred_at_a_place
+    from tally.records.beside.other_files import other_files
     from tally.records.count_election import nothing_given, read_entered
     from tally.records.places.partial import OF_THE_PLACE, SUFFIX, called_alike, make_partial, with_warnings
     from tally.records.store import outside
@@ -251,7 +252,9 @@ def count_place(
         console.note(
             say("{files} 里也有选票，没有计入这个点：是别的点的，不用管；是这个点的，写上它重新计", files=files)
         )
-    show_unused(console, counted.unused)
+    piles = (pile.name for piles in counted.piles.values() for pile in piles)
+    told = {*piles, *(one.place for one in (*counted.problems, *remarks, *around))}
+    show_unused(console, (*counted.unused, *other_files(election, record, told)))
     console.tell((*noted, *counted.problems, *remarks, *around, *earlier, *called_alike(counted.inputs, place)))
     unsaid(console, (*counted.problems, *remarks))
 

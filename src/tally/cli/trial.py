@@ -14,7 +14,7 @@ from tally.cli.collected import numbers_collected
 from tally.cli.console import Console
 from tally.cli.progress import bar
 from tally.cli.result import NEEDS_PEOPLE, show_unused
-from tally.cli.typed_option import options_in
+from tally.cli.typed_option import as_crosses, options_in
 from tally.domain.ballot import VoidReason
 from tally.domain.command_line import argument
 from tally.domain.message import say
@@ -126,7 +126,9 @@ def try_count(
 def _other_legends(canvass: Canvass, where: str, line: Line, seats: Sequence[int]) -> Iterator[Problem]:
     """Ask whether the ballots follow another legend than the usual one, which nobody has confirmed (T126)."""
     foreign = [one for one in canvass.remarks if one.code == "T681"]
-    unmarked = say("选举办法规定赞成不画符号的，输入：{line}", line=line.with_legend(seats, "L3"))
+    opposed = any(who.oppose for one in canvass.results if one.count for who in one.count.candidates)
+    blank_approves = line if opposed else replace(line, typed=as_crosses(line.typed) or line.typed)
+    unmarked = say("选举办法规定赞成不画符号的，输入：{line}", line=blank_approves.with_legend(seats, "L3"))
     blank = {one.place for one in canvass.remarks if one.code == "T875"}
     if ticked := [one.place for one in foreign if "√" in str(one.found)]:
         remedy = say("选举办法规定赞成画√的，输入：{line}", line=line.with_legend(seats, "L2"))

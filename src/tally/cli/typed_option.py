@@ -50,6 +50,16 @@ def under(legend: str, typed: str | None) -> str | None:
     return ",".join(f"{own}={drawn[mark][0]}" for own, mark in pairs) or None
 
 
+def as_crosses(typed: str | None) -> str | None:
+    """Return the option for a typist who marked only whom a ballot crosses out, and was taken to mark approvals.
+
+    >>> as_crosses("1=○,0=×"), as_crosses(None)
+    ('1=×', None)
+    """
+    legend = with_typed(None, typed)
+    return ",".join(f"{own}=×" for own, sign in legend.typed if sign in legend.approve) or None
+
+
 def options_in(remedy: object) -> Iterator[str]:
     """Yield what follows `--typed` for each line `typed = { … }` of a remedy.
 

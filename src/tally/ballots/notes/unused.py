@@ -33,8 +33,10 @@ class Unused:
     heading: str | None = None
     struck: bool = False  # whether a line runs through them
     files: bool = False  # whether they are names of files in the folder `place`
+    beside: bool = False  # whether they are names of files next to those of a trial
     painted: bool = False  # whether they are ranges that have a colour
     tabs: bool = False  # whether they are names of further sheets in the workbook `place`
+    hidden: bool = False  # whether they are names of its hidden sheets
     sheet: bool = False  # whether they are the rows of a whole sheet that is not called a list of people
     first: bool = False  # whether they are shown before all others
     notes: int = 0  # how many of the first stand out from the rows of its tables

@@ -36,8 +36,12 @@ def account(unused: Iterable[Unused], *, whole: bool = False, heading: Message =
             yield say("{place} 里划掉了 {texts}，计票没有照它", place=one.place, texts=shown)
         elif one.painted:
             yield say("{place} 里 {texts} 涂着颜色，计票没有照它", place=one.place, texts=shown)
+        elif one.hidden:
+            yield say("{place} 里有隐藏的工作表 {texts}，计票没有照它", place=one.place, texts=shown)
         elif one.tabs:
             yield say("{place} 里另有工作表 {texts}，没有照它们", place=one.place, texts=shown)
+        elif one.beside:
+            yield say("旁边还有这些文件，试算没有照它们：{texts}", texts=shown)
         elif one.files:
             yield say("{place}选举目录里还有这些文件，计票没有照它们：{texts}", place=one.place, texts=shown)
         else:

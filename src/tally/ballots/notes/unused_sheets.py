@@ -12,7 +12,7 @@ import numpy as np
 from tally.ballots.addresses import without_addresses
 from tally.ballots.ballot_columns import NUMBER_HEADING
 from tally.ballots.notes.plain_rows import standing_out
-from tally.ballots.notes.unused import KEPT, OF_THE_PAGE, Unused, as_notes, both_ends, quoted_line, texts_of
+from tally.ballots.notes.unused import KEPT, OF_THE_PAGE, Unused, as_notes, both_ends, discreet, quoted_line, texts_of
 from tally.ballots.unfollowed.routine_words import HELP, VERDICTS
 from tally.ballots.weighty_words import weight
 from tally.domain.regex import regex
@@ -65,6 +65,8 @@ def whole_sheet(grid: Grid, own: Sequence[str], *, a_list: bool = False) -> Iter
     elif grid.visible and (grid.shapes or grid.comments):  # a page for a text box, or a photograph of the blackboard
         over = (*_beside_cells(grid, private=a_list),) or (_A_PICTURE,)
         yield Unused(grid.place(), over, len(over))
+    elif rows and not grid.visible and not grid.sheet.startswith("WpsReserved"):  # somebody may have had a reason
+        yield Unused(grid.file, (quoted_line([discreet(grid.sheet)]),), 1, hidden=True)
     elif not rows and len(grid.sheet) > _A_LABEL and not _UNNAMED.fullmatch(grid.sheet):  # a note on an empty tab
         yield Unused(grid.file, (quoted_line([grid.sheet]),), 1)
 

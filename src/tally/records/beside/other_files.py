@@ -6,7 +6,7 @@ Nobody can tell what they mean. So they are named beside the result, and short t
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Sequence, Set
 from contextlib import suppress
 from pathlib import Path
 
@@ -17,6 +17,7 @@ from tally.ballots.rulings.rulings_file import SHEETS
 from tally.ballots.weighty_words import UNDOES, weight
 from tally.counting.canvass import Canvass
 from tally.counting.twice.scanned_twice import digest_of
+from tally.domain.election import Election
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems
 from tally.domain.recorded import Record
@@ -35,6 +36,7 @@ _IN_PLACE_OF_A_SHEET = _KINDS - {".txt", ".md"} | {".lnk", ".url"}
 _NAMED = 5  # files
 _OF_BALLOTS = regex("[选张号废效疑]票|[党纪]委[票0-9]|[列行]录")
 _OF_THE_COUNT = regex("票|更正|[当落]选")  # in a name
+_A_CORRECTION = regex("更正|勘误|补录|录[错反]|裁定|[废疑]票|无效票|号票")  # in a name
 _SHORT = 400  # bytes; a longer text is a speech or a method
 _MOST, _BOOKS = 64, 16  # files; workbooks that are opened
 _SMALL, _A_PAGE, _FEW = 1 << 15, 1000, 48  # bytes, cells, filled ones
@@ -45,8 +47,13 @@ def not_made_use_of(canvass: Canvass, said: Sequence[Problem], record: Record) -
     other files of the folder, but for those of which something was `said` and those in the `record`."""
     election, said = canvass.election, (*canvass.remarks, *said)
     yield from (*canvass.unused, *remarks_on_candidates(election, said))
-    folder, known = election.folder, {*(file["path"] for file in record["inputs"]), *(one.place for one in said)}
-    known |= {pile.name for result in canvass.results for pile in result.piles}
+    piles = (pile.name for result in canvass.results for pile in result.piles)
+    yield from other_files(election, record, {*piles, *(one.place for one in said)})
+
+
+def other_files(election: Election, record: Record, told: Set[str]) -> Iterator[Unused]:
+    """Yield the folder's files that are no inputs of a `record`, or of a place's count, and no places `told` of."""
+    folder, known = election.folder, {*told, *(file["path"] for file in record["inputs"])}
     read = {folder / name.partition(" › ")[0] for name in known}
     homes = rooms(folder)
     files = [path for path in sorted(put_by_people(folder, homes, _KINDS)) if not is_a_paper(path.name)]
@@ -64,8 +71,8 @@ def not_made_use_of(canvass: Canvass, said: Sequence[Problem], record: Record) -
         if files[_BOOKS // 2 :]:  # not all will be shown
             weights = {path: max(map(weight, _short_texts(path)), default=0) for path in files[:_MOST]}
             files.sort(key=lambda path: (-weights.get(path, 0), _OF_THE_COUNT.search(path.stem) is None))
-        told = (path for path in files[:_MOST] if path.suffix.lower() in SHEETS or not need_not_be_named(path))
-        if names := tuple(_named(path, folder) for path in told):
+        worth_naming = (path for path in files[:_MOST] if path.suffix.lower() in SHEETS or not need_not_be_named(path))
+        if names := tuple(_named(path, folder) for path in worth_naming):
             yield Unused("", names, len(names) + len(files[_MOST:]), files=True)
 
 
@@ -96,16 +103,22 @@ def _not_scanned(files: list[Path], record: Record, folder: Path) -> list[Path]:
 
 def slips_beside(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Unused]:
     """Yield the slips of paper next to a trial's files, but for those of which something was `said`. Its folder may
-    be somebody's desktop, so only lines that take something back from a ballot or a candidate."""
+    be somebody's desktop, so only lines that take something back from a ballot or a candidate, and the names of files
+    that are called corrections."""
     files = {Path(pile.name.partition(" › ")[0]) for result in canvass.results for pile in result.piles}
     known = {*files, *(Path(one.place.partition(" › ")[0]) for one in (*canvass.remarks, *said))}
     people = [who.key for contest in canvass.election.contests for who in contest.candidates]
-    beside = put_by_people(Path(), {Path(), *(file.parent for file in files)}, {".txt", ".xlsx"}) - known
+    homes = {Path(), *(file.parent for file in files)}
+    beside = put_by_people(Path(), homes, {".txt", ".xlsx"}) - known
     for path in sorted(beside, key=lambda path: (path.suffix, path))[: 2 * _BOOKS]:
         texts = _short_texts(path)
         undoing = (text for text in texts if weight(text) == UNDOES) if len(texts) <= _FEW else ()
         if ours := [text for text in undoing if _OF_BALLOTS.search(text) or is_against(text, people)]:
+            known.add(path)
             yield Unused(path.as_posix(), tuple(quoted_line([text]) for text in ours), len(ours))
+    others = put_by_people(Path(), homes, _KINDS | SHEETS) - known
+    if names := tuple(discreet(path.as_posix()) for path in sorted(others) if _A_CORRECTION.search(path.stem)):
+        yield Unused("", names, len(names), beside=True)
 
 
 def among_teams(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Message]:

@@ -88,3 +88,10 @@ def test_the_line_for_a_typist_who_marks_whom_a_ballot_crosses_out(tmp_path: Pat
     line = next(line for line in said.splitlines() if "--legend L3" in line)
     run = tally(*shlex.split(line.partition("：tally ")[2]), "--json", cwd=tmp_path)
     assert [who["approve"] for who in run.json["contests"][0]["candidates"]] == [10, 10, 7, 3]
+
+
+def test_one_town_in_two_folders_is_said_once(tmp_path: Path) -> None:
+    for name in ("样板", "样板更正"):
+        a_whole_folder(tmp_path / name)
+    said = tally("count", "--all", tmp_path).err
+    assert ("同一次选举有2个目录" in said, "T322" in said) == (True, False)

@@ -110,3 +110,21 @@ def test_a_sum_with_a_slip_in_a_file_of_its_own(ballots: int, asked: bool, tmp_p
         a_workbook(tmp_path / f"{'abcd'[at]}.xlsx", {"党委委员": block(title, (), votes, size)})
     run = tally("count", ".", "--seats", "3", cwd=tmp_path)
     assert ("正好是别的几摞之和" in run.err) == asked, run.err
+
+
+@pytest.mark.parametrize(("third", "status", "said"), THIRD)
+def test_a_name_before_a_remark(third: str, status: int, said: str, tmp_path: Path) -> None:
+    blocks = [block(team, ("序号",), votes, 20) for team, votes in zip(("一组", "二组", third), VOTES, strict=True)]
+    for lines, room in zip(blocks, ("东厅", "西厅", "南厅"), strict=True):
+        lines[0][2] = room
+    ended, shown = trial(abreast(blocks), tmp_path)
+    assert (ended, said in shown) == (status, True), shown
+
+
+def test_the_candidates_own_groups_name_no_team(tmp_path: Path) -> None:
+    rows: list[Sequence[object]] = []
+    for votes in VOTES:
+        lines = block("", ("组别",), votes, 20)
+        rows += (*lines[1:5], *([f"{line[0]}组", *line[1:]] for line in lines[5:]), ())
+    status, shown = trial(rows, tmp_path)
+    assert (status, "选票60张" in shown) == (0, True), shown

@@ -95,6 +95,7 @@ copies: $(READY)
 	$(BIN)/python tests/trust/resorted_anywhere.py 10000
 	$(BIN)/python tests/trust/typed_twice.py 10000
 	$(BIN)/python tests/trust/stacked_piles.py 10000
+	$(BIN)/python tests/trust/pasted_heaps.py 10000
 	$(BIN)/python tests/trust/added_up.py 10000
 	$(BIN)/python tests/trust/dropped_and_doubled.py 500
 	$(BIN)/python tests/trust/arranged_sheets.py 3000

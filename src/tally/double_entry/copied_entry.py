@@ -25,6 +25,7 @@ from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, warning
 from tally.domain.regex import regex
 from tally.double_entry.entry import Entry
+from tally.double_entry.same_typing import same_typing
 from tally.sheets.formats.stored import StoredWorkbook
 from tally.sheets.grid import Grid
 from tally.sheets.markup.origin import created
@@ -63,7 +64,7 @@ def copied_files(election: Election, first: Entry, second: Entry, converted: Con
             *_converted(first, second, converted),
             *_linked(election, second, first),
             *_linked(election, first, second),
-            *_one_typist(election, first, second),
+            *([*_one_typist(election, first, second)] or same_typing(first, second, _REMEDY)),
         ]
         or _saved_again(election, first, second)
     )

@@ -17,6 +17,7 @@ from tally.counting.twice.counted_again import counted_again
 from tally.counting.twice.edited_copy import edited_copies, same_heaps, shared_heaps
 from tally.counting.twice.equal_figures import equal_at_an_end, is_odd, nearly_equal
 from tally.counting.twice.even_deal import TEAMS
+from tally.counting.twice.heaps_again import heaps_again
 from tally.counting.twice.piles_twice import is_distinct
 from tally.counting.twice.rows_twice import COPY
 from tally.counting.twice.seldom_rows import is_seldom
@@ -59,7 +60,8 @@ def _in_each_contest(canvass: Canvass, results: Sequence[ContestResult]) -> Iter
         yield from [*_nearly_equal(result.piles)] or [*_not_typed_over(sheets)] or islice(once_more, 1)
         yield from _without_its_crosses(result.piles)
         singly = typed_singly(canvass, result)
-        yield from islice(chain(_edited(result), _same_heaps(canvass, result, heaps), _same_rows(result, singly)), 1)
+        in_heaps = chain(_same_heaps(canvass, result, heaps), _same_rows(result, singly), _pasted(canvass, result))
+        yield from islice(chain(_edited(result), in_heaps), 1)
     if not any(one.code == "T883" for one in canvass.remarks):
         yield from islice(_column_again(results), 1)
 
@@ -172,6 +174,22 @@ def _same_rows(result: ContestResult, singly: Sequence[Pile]) -> Iterator[Proble
     for first, second in same_heaps([*piles.values()]):
         found = say("各行的符号与 {first} 的相同，张数至多两行不同：可能是另存以后只改了几格", first=[*piles][first])
         yield warning(COPY, [*piles][second], found, _LOOK_AGAIN)
+
+
+def _pasted(canvass: Canvass, result: ContestResult) -> Iterator[Problem]:
+    """Ask about some rows with 张数 that stand once more, in their sheet or another."""
+    singly = {one.name for one in typed_singly(canvass, result)}
+    untold = (one for one in result.piles if one.name not in singly and not is_told(one, canvass, ()))
+    piles = {one.name: order_of(one.marks).tolist() for one in untold if one.marks is not None}
+    for twice in heaps_again([*piles.values()]):
+        found = say(
+            "第{second}张起的{count}张，各行的符号和张数都与 {other} 第{first}张起的相同，很少这样巧：可能是粘贴的",
+            second=twice.second[1] + 1,
+            count=twice.length,
+            other=[*piles][twice.first[0]],
+            first=twice.first[1] + 1,
+        )
+        yield warning(COPY, [*piles][twice.second[0]], found, _LOOK_AGAIN)
 
 
 def _same_in_all(results: Sequence[ContestResult], named: set[str]) -> Iterator[Problem]:

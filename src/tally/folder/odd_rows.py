@@ -9,7 +9,7 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
 from tally.domain.text_width import quoted
-from tally.folder.columns import Row
+from tally.folder.columns import Row, month_of
 from tally.folder.people import FULL_ROWS
 from tally.names.normalise import name_key
 from tally.names.similar import is_respelt
@@ -72,8 +72,16 @@ def spelt_twice(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
     same, or any where birth and position are given and are the same. Lists of two hands were put together."""
     people = [(row, name_key(row["name"])) for row in rows if len(rows) <= _OF_A_COMMITTEE]
     for (first, key), (row, other) in combinations(people, 2):
-        given = [(first[column], row[column]) for column in _PARTICULARS if first[column] and row[column]]
-        if key == other or any(one != two for one, two in given):
+        given = (column for column in _PARTICULARS if first[column] and row[column])
+        differing = {column for column in given if _particular(first, column) != _particular(row, column)}
+        if key == other or differing - {"position"}:
+            continue
+        if differing:  # two hands word a post in two ways
+            if first["born"] and row["born"] and is_respelt(key, other):
+                names = {"name": row["name"], "other": first["name"]}
+                found = say("{name}与{other}读音和出生年月都相同，算作了两名候选人", **names)
+                remedy = say("是同一个人的，删去一行；是两个人的，不用改")
+                yield warning("T281", table.place(row.number, row.columns["name"]), found, remedy)
             continue
         described = all(one["born"] and one["position"] for one in (first, row))
         if is_respelt(key, other) or (described and len({*key} & {*other}) >= max(len(key), len(other)) - 1):
@@ -84,6 +92,12 @@ def spelt_twice(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
             )
             remedy = say("是同一个人的，删去一行；是两个人的，各写上出生年月或单位及职务")
             yield warning("T281", table.place(row.number, row.columns["name"]), found, remedy)
+
+
+def _particular(row: Row, column: str) -> object:
+    """Return what a row says of its person; a month of birth however it is written."""
+    month = month_of(row[column]) if column == "born" else None
+    return (month.year, month.month) if month else row[column]
 
 
 def specimens(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:

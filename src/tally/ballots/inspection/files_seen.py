@@ -25,6 +25,7 @@ from tally.ballots.guessing.contests import guess_contests, seats_said
 from tally.ballots.guessing.people import may_be_person
 from tally.ballots.guessing.tables import first_of_figures
 from tally.ballots.headings import COVER, read_headings
+from tally.ballots.inspection.odd_headings import odd_headings
 from tally.ballots.layouts.arranging import within
 from tally.ballots.layouts.layout import ABSTAIN, Part, Setting, is_of
 from tally.ballots.layouts.like_figures import like_figures
@@ -39,9 +40,8 @@ from tally.domain.ballot import Batch
 from tally.domain.election import Contest, Election, Method
 from tally.domain.frozen import frozen
 from tally.domain.legend import Legend, fold
-from tally.domain.message import say
+from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, place, refuse, warning
-from tally.domain.regex import regex
 from tally.sheets.formats.stored import StoredWorkbook
 from tally.sheets.grid import Grid, Texts
 from tally.sheets.parquet import COLUMNAR, ColumnFile, sha256_of
@@ -51,7 +51,6 @@ from tally.sheets.workbook import DELIMITED, Workbook, open_workbook
 
 MOST_SIGNS, SHOWN = 200, 40
 _TELLING = 20  # ballots
-_NUMBERED = regex(r"[(（]?\d{1,2}\D")  # a heading
 UNSAID = Method(Legend(approve=("",), oppose=(), abstain=()), writein_unmarked="approve")
 
 
@@ -78,7 +77,7 @@ class PartSeen:
     ordered: bool = False
     mentions: Mapping[str, int] = field(default_factory=dict)
     added: tuple[str, ...] = ()  # whose columns look like those of people written in
-    unnumbered: tuple[str, ...] = ()  # who come last, behind candidates with numbers
+    apart: tuple[tuple[str, Message], ...] = ()  # whose headings are unlike the others', and how
     by_exception: bool = False
     place: str = ""
 
@@ -266,16 +265,7 @@ def _part(part: Part, setting: Setting, *, guessed: bool) -> PartSeen:
     mentions = _mentions(read.batch, part.grid, part.contest) if guessed and layout in ("names", "long") else {}
     added = _added(read.batch, part.grid, part.contest) if guessed and layout == "matrix" else ()
     seen = PartSeen(office, layout, profile, guessed, columns, ballots, signs, problems, mentions=mentions, added=added)
-    return replace(seen, unnumbered=_unnumbered(part.grid, part.contest)) if guessed and layout == "matrix" else seen
-
-
-def _unnumbered(grid: Grid, contest: Contest) -> tuple[str, ...]:
-    """Return the last one or two candidates if their headings lack the number that all others' have."""
-    headings, _ = read_headings(grid, contest)
-    texts = [grid.text(headings.row, column).strip() for column in headings.candidates] if headings else []
-    numbered = len([*takewhile(_NUMBERED.match, texts)])
-    rest = contest.candidates[numbered:]
-    return tuple(who.name for who in rest) if len(rest) <= min(2, numbered // 2) else ()
+    return replace(seen, apart=(*odd_headings(part.grid, part.contest),)) if guessed and layout == "matrix" else seen
 
 
 def _added(batch: Batch, grid: Grid, contest: Contest) -> tuple[str, ...]:

@@ -53,13 +53,10 @@ def unsure_people(contest: ContestSeen, parts: Sequence[PartSeen], where: str) -
     """Warn where a contest's candidates may be others than its ballot had (T894, T281)."""
     keys = Counter(map(name_key, contest.candidates))
     own = _of(contest, parts)
-    added = [name for part in own for name in part.added]
-    for name in dict.fromkeys((*added, *(name for part in own for name in part.unnumbered))):
-        found = (
-            say("“{name}”一列常常空着，与别人不同，已算作一名候选人，也算进了差额", name=name)
-            if name in added
-            else say("别人都有序号，最后的“{name}”没有，已算作一名候选人，也算进了差额", name=name)
-        )
+    odd = {name: how for part in own for name, how in part.apart}
+    odd |= {name: say("“{name}”一列常常空着，与别人不同", name=name) for part in own for name in part.added}
+    for name, how in odd.items():
+        found = say("{how}，已算作一名候选人，也算进了差额", how=how, name=name)
         remedy = say(
             "没有印在选票上的，删去这一列，已有 candidates.xlsx 的也从里面删去；另选的人逐票填在“另选他人1”一列"
         )

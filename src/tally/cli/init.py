@@ -178,7 +178,8 @@ def _in_the_folder(given: Sequence[SheetPath]) -> dict[Path, str]:
     from tally.ballots.files.paths import of_one_name
     from tally.ballots.other_team import teams_named
 
-    named = {one.file: one.file.name for one in given}
+    taken = ("candidates.xlsx", "roster.xlsx")  # by the folder's own lists
+    named = {one.file: "ballots-" * (one.file.name.lower() in taken) + one.file.name for one in given}
     if len({*named.values()}) < len(named):
         named |= {file: f"{file.parent.name}/{file.name}" for file in named if teams_named(file.parent.name)}
     last = {name: file for file, name in named.items()}

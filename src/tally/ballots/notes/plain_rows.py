@@ -20,6 +20,7 @@ from tally.sheets.annotations import is_result
 from tally.sheets.grid import Grid
 
 _MOST = 200  # rows, and cells of one
+_ADDED = 3  # lines
 _NARROW = 8  # cells; a wider row tells of a life
 _OF_THE_VOTE = regex("票|候选|选举|另有|录")
 _PLAIN = regex(r"[\d.]*[%票]?|[正止下丅丁T一 ]+|[未不]?(当选|过半数?)|落选|[是否/—-]|序号|第?\w{1,2}组")
@@ -45,10 +46,12 @@ def standing_out(grid: Grid, rows: Sequence[int], people: Container[str], *, pri
     of_people = [any(name_key(text) in people for text in row.values()) for row in cells]
     shapes = Counter(map(tuple, compress(cells, of_people)))
     prose = 2 * sum(len(row) == 1 for row in cells) > len(cells) and not private
+    below = next((at for at in range(1, len(rows))[: -_ADDED - 1 : -1] if rows[at] > rows[at - 1] + 1), len(rows))
     again, plain = _once_more(cells, people), [_is_a_plain_row([*row.values()], people) for row in cells]
     for at, (row, named) in enumerate(zip(cells, of_people, strict=True)):
         texts = [*row.values()]
-        lone = len(texts) == 1 and not (prose or is_likely_name(texts[0]) or texts[0].isascii())
+        running = prose and at < below  # what follows the last empty row of a text was added to it
+        lone = len(texts) == 1 and not (running or is_likely_name(texts[0]) or texts[0].isascii())
         odd = named and shapes.total() > 2 and (at in again or shapes[tuple(row)] == 1) and 1 < len(texts) <= _NARROW
         odd |= len(texts) > 1 and not plain[at] and 3 * sum(plain) >= 2 * len(cells)  # among rows of figures
         weighty = (text for text in texts if weight(text) and not _PLAIN.fullmatch(text))

@@ -54,9 +54,7 @@ def _sentences(contest: Part, nominating: bool) -> Iterator[Message]:
     people = [one for one in (*contest["candidates"], *contest["write_ins"]) if one.get("eligible") is not False]
     elected = [one for one in people if one["elected"]]
     others = [one for one in people if not one["elected"] and one["name"] not in tied]
-    others = [
-        {**one, "name": say("{name}（已退出）", name=one["name"])} if one.get("withdrawn") else one for one in others
-    ]
+    elected, others = ([*map(_as_called, some)] for some in (elected, others))
     last = min(elected, key=lambda one: one["approve"], default=None)
     following = max(others, key=lambda one: one["approve"], default=None)
     yield from _distances(contest, last, following, nominating)
@@ -68,6 +66,10 @@ def _sentences(contest: Part, nominating: bool) -> Iterator[Message]:
         if named and (names := tuple(one["name"] for one in among if one["approve"] == named["approve"])[1:]):
             yield say("{names}也是{votes}票，与{name}一样。", names=names, votes=named["approve"], name=named["name"])
     yield from (say("{found}；现在是按两个人计的。", found=found) for found in deciding_spellings(contest))
+
+
+def _as_called(person: Part) -> Part:
+    return {**person, "name": say("{name}（已退出）", name=person["name"])} if person.get("withdrawn") else person
 
 
 def _distances(contest: Part, last: Part | None, following: Part | None, nominating: bool) -> Iterator[Message]:

@@ -34,7 +34,7 @@ from tally.folder.election import FILE, read_election
 from tally.records import journal
 from tally.records.afterwards.second_thoughts import not_counted, second_thoughts
 from tally.records.atomic import SEAL
-from tally.records.beside.other_files import not_made_use_of
+from tally.records.beside.other_files import not_made_use_of, other_files
 from tally.records.count_election import count_election
 from tally.records.places.partial import remark_of
 from tally.records.publish import is_published, publish
@@ -296,7 +296,9 @@ def count_folder(root: Path, folder: Path, second: str | None, resume: bool, tol
             return replace(_as_it_stands(name, election, *sealed), sealed=True)
         record = unchanged_record(election, second) if resume else None
         if record is not None:
-            return replace(_as_it_stands(name, election, record, not_counted(election, record, told)), unchanged=True)
+            beside = not_counted(election, record, told)
+            others = other_files(election, record, {*told, *(one.place for one in beside)})
+            return replace(_as_it_stands(name, election, record, beside), unchanged=True, unused=(*others,))
         paths = [str(path) for path in ballots_in(folder)] or ballots_before(folder)
         election, compared, taken_over = as_before(election)
         canvass, record = count_election(election, paths, (_second(folder, second) or compared) if paths else [])

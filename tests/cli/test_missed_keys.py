@@ -13,6 +13,7 @@ from running import tally
 
 FOR_ONE, FOR_THE_OTHER = "○○○○○○○××", "○○○○○○×○×"
 ASKED = "要是少按、多按了一键"
+TEAMS, PER_FILE = ("一组", "二组", "三组"), '\n[input]\nnumbering = "per-file"\n'
 
 
 def a_hall(lead: int, *odd: str) -> list[str]:
@@ -43,3 +44,27 @@ def test_one_row_of_a_heap(tmp_path: Path) -> None:
     rows = ballot_rows([(*marks, str(size)) for marks, size in heaps.items()], ("票号", *PEOPLE, "张数"))
     a_workbook(a_folder(tmp_path, names=PEOPLE, seats=7, present=60) / "ballots.xlsx", {"党委委员": rows})
     assert ASKED in tally("count", "ballots.xlsx", cwd=tmp_path).err
+
+
+@pytest.mark.parametrize("at_places", [False, True])
+@pytest.mark.parametrize(
+    ("teams", "asked"),
+    [
+        ([["○○○○○○○×_"], ["○○○○○○○×_"], []], True),
+        ([["○○○○○○○×_"] * 3, [], []], True),
+        ([["○○○○○○○×_"], ["○○○○○○○×_"], ["○_○○○○○××", "○○_○○○○××"]], False),  # in this hall cells are left empty
+    ],
+)
+def test_teams_too_small_to_show_a_habit_alone(
+    teams: list[list[str]], asked: bool, at_places: bool, tmp_path: Path
+) -> None:
+    hall = a_hall(0)
+    folder = a_folder(tmp_path, names=PEOPLE, seats=7, present=len(hall) + sum(map(len, teams)), extra=PER_FILE)
+    for at, (team, odd) in enumerate(zip(TEAMS, teams, strict=True)):
+        own = hall[at :: len(TEAMS)]
+        a_workbook(folder / f"{team}.xlsx", {"党委委员": ballot_rows([*own[:9], *odd, *own[9:]], ("票号", *PEOPLE))})
+        if at_places:
+            tally("count", f"{team}.xlsx", "--partial", "--place", team, cwd=folder)
+    command, file = ("merge", "out/{}.partial.json") if at_places else ("count", "{}.xlsx")
+    said = tally(command, *map(file.format, TEAMS), cwd=folder).err
+    assert ("已写入" in said, ASKED in said) == (True, asked), said

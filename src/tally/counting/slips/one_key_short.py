@@ -13,7 +13,8 @@ from tally.ballots.traces.filled_rows import is_a_habit
 from tally.counting.slips.choices import Choices
 from tally.domain.legend import Mark
 
-_FEWEST = 30  # ballots that show a typist's habit
+TELLING = 30  # ballots that show a typist's habit; smaller piles show it together
+_FEWEST = 8  # ballots of a pile
 
 
 def one_key_short(pile: Choices) -> Iterator[tuple[int, list[int], list[int]]]:
@@ -33,7 +34,7 @@ def one_key_short(pile: Choices) -> Iterator[tuple[int, list[int], list[int]]]:
         yield ballot, [columns[at] for at in gained], [columns[at] for at in lost]
     for order in (columns, columns[::-1]):
         short = alone & empty[order[-1]]
-        if is_a_habit(short, empty[order[1:-1]], batch.first_of_rows()):
+        if is_a_habit(short, empty[order[1:-1]], batch.first_of_rows(), among=TELLING * (batch.ballots < TELLING)):
             # A first cell that leaves a choice unused was passed over, and nothing has moved.
             for ballot in (one for one in np.flatnonzero(short).tolist() if order is columns or not pile.room(one)):
                 typed = (batch.marks[order[:-1], ballot] == int(Mark.APPROVE)).tolist()

@@ -6,7 +6,9 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 
 from tally.ballots.ballot_numbers import in_short
+from tally.ballots.traces.filled_rows import is_an_exception
 from tally.counting.canvass import Canvass, ContestResult, Pile
+from tally.counting.slips.one_key_short import TELLING
 from tally.counting.slips.why_withheld import Why, Withheld
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, warning
@@ -33,12 +35,25 @@ def missed_keys(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Problem]:
     count together: every team has a typist."""
     what = say("别的票都是填满的，这几张只有行末或行首一格是弃权：要是少按、多按了一键，别的符号都错了一列")
     for result in canvass.results:
-        rows = [one for pile in result.piles for one in pile.withheld]
+        piles = _filled_throughout(result.piles)
+        rows = [one for pile in piles for one in pile.withheld]
         gains, losses = (Counter(who for one in rows if one.why == why for who in one.people) for why in _BOTH_WAYS)
-        for pile in result.piles if result.count and (gains or losses) else ():
+        for pile in piles if result.count and (gains or losses) else ():
             short = [one for one in pile.withheld if one.why == Why.KEY_MISSED]
             if short and result.count and not is_told(pile, canvass, said):
                 yield from _asked(result, pile, short, what, _exchanges(votes_of(result.count), gains, losses))
+
+
+def _filled_throughout(piles: Sequence[Pile]) -> Sequence[Pile]:
+    """Return the piles whose short rows are exceptions. A small one says little alone: all piles must show that
+    cells are seldom left empty."""
+    short, gaps = (
+        {(pile.name, one.number) for pile in piles for one in pile.withheld if one.why in reasons}
+        for reasons in ((Why.KEY_MISSED,), (Why.GAP, Why.SKIPPED))
+    )
+    ballots = sum(pile.count.ballots for pile in piles)
+    habit = ballots >= TELLING and is_an_exception(len(short), len(gaps - short), ballots)
+    return [pile for pile in piles if habit or pile.count.ballots >= TELLING]
 
 
 def _exchanges(votes: Votes, gains: Votes, losses: Votes) -> Iterator[Votes]:

@@ -125,3 +125,11 @@ def test_who_has_withdrawn_is_called_so_beside_the_last_seat(tmp_path: Path) -> 
     folder = a_folder(tmp_path, names=SIX[:5], contest='withdrawn = ["马立春"]')
     a_workbook(folder / "ballots.xlsx", {"党委委员": ballot_rows(ballots, ("票号", *SIX[:5]))})
     assert "马立春（已退出）6票" in tally("count", "ballots.xlsx", cwd=folder).out
+
+
+@pytest.mark.parametrize("heading", ["{} {}票", "{}\n{}"])
+def test_votes_beside_the_names_are_no_part_of_them(heading: str, tmp_path: Path) -> None:
+    headings = map(heading.format, SIX, (9, 10, 7, 3))
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": ballot_rows(TEN, ("票号", *headings))})
+    run = tally("count", "b.xlsx", "--seats", "3", cwd=tmp_path)
+    assert (run.status, "T330" in run.err, "每格只写姓名" in run.err) == (1, True, True), run.err

@@ -193,16 +193,19 @@ def _has_votes_across(grid: Grid) -> bool:
 
 
 def _with_their_posts(grid: Grid) -> Iterator[Problem]:
-    """Refuse headings beside 票号 of which most are a name and a post (T330): they would pass for a row of posts."""
+    """Refuse headings beside 票号 of which most are a name and a post, or its votes (T330): they would pass for a
+    row of posts, or for names."""
     for row in grid.rows_with(lambda text: kind_of(text) == "number", _TITLES, digits=False)[:1]:
         headings = {at: text for at, text in enumerate(grid.row_texts(row)) if may_be_person(text)}
-        posted = [at for at, text in headings.items() if is_likely_name(text.split()[0]) and _has_a_post(text)]
+        posted = [at for at, text in headings.items() if is_likely_name(text.split()[0]) and _says_more(text)]
         if 2 * len(posted) > len(headings) > 1:
             yield more_than_a_name(grid, row, posted[0])
 
 
-def _has_a_post(heading: str) -> bool:
-    return ends_as_post_or_unit(heading.strip()) and len(heading.split()) > 1 and not is_a_name(heading)
+def _says_more(heading: str) -> bool:
+    *name, last = heading.split()
+    told = ends_as_post_or_unit(heading.strip()) or last.removesuffix("票").isdecimal()
+    return told and bool(name) and not is_a_name(heading)
 
 
 def _sideways(grid: Grid) -> Grid:

@@ -64,9 +64,10 @@ def copied_files(election: Election, first: Entry, second: Entry, converted: Con
             *_converted(first, second, converted),
             *_linked(election, second, first),
             *_linked(election, first, second),
-            *([*_one_typist(election, first, second)] or same_typing(first, second, _REMEDY)),
+            *_one_typist(election, first, second),
         ]
         or _saved_again(election, first, second)
+        or [*same_typing(first, second, _REMEDY)]
     )
 
 

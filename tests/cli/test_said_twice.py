@@ -41,6 +41,7 @@ def test_honest_heaps_are_seldom_asked_about() -> None:
         ("录入人", ["张建国"] * 10, ["李秀英"] * 10, "double"),
         ("录入人", ["张建国", "李秀英"] * 5, ["李秀英", "张建国"] * 5, "double"),
         ("录入时间", *[[f"10:0{at}:17" for at in range(10)]] * 2, "single"),
+        ("录入时间", *[[f"10:0{at}:00" for at in range(10)]] * 2, "double"),
         ("录入时间", *[[f"10:0{at}" for at in range(10)]] * 2, "double"),
         ("录入时间", [f"10:0{at}:17" for at in range(10)], [f"10:0{at}:18" for at in range(10)], "double"),
     ],
@@ -82,10 +83,16 @@ def test_a_heading_apart_from_the_rest(last: tuple[str, str], merged: str, said:
 
 @pytest.mark.parametrize(
     ("born", "position", "asked"),
-    [("1970年3月", "副镇长", True), ("1970.03", "党委委员、副镇长", True), ("1971.03", "副镇长", False)],
+    [
+        ("1970年3月", "副镇长", True),
+        ("1970.03", "党委委员、副镇长", True),
+        ("1971.03", "副镇长", False),
+        ("1970-03-21", "副镇长", False),
+        ("1970.3.5", "副镇长", True),
+    ],
 )
 def test_one_person_as_two_hands_list_him(born: str, position: str, asked: bool, tmp_path: Path) -> None:
-    people = [(name, f"197{at}.03", "副镇长") for at, name in enumerate(SIX[:3])]
+    people = [(name, f"197{at}.03.05", "副镇长") for at, name in enumerate(SIX[:3])]
     rows = [("姓名", "出生年月", "单位及职务"), *people, ("王晓满", born, position)]
     a_workbook(a_folder(tmp_path) / "candidates.xlsx", {"党委委员": rows})
     assert ("王晓满与王小满" in tally("verify-margin", cwd=tmp_path).err) == asked
@@ -133,3 +140,48 @@ def test_votes_beside_the_names_are_no_part_of_them(heading: str, tmp_path: Path
     a_workbook(tmp_path / "b.xlsx", {"党委委员": ballot_rows(TEN, ("票号", *headings))})
     run = tally("count", "b.xlsx", "--seats", "3", cwd=tmp_path)
     assert (run.status, "T330" in run.err, "每格只写姓名" in run.err) == (1, True, True), run.err
+
+
+@pytest.mark.parametrize(("typist", "named"), [("一组", "乙一组.csv"), ("二组", "")])
+def test_typists_who_change_piles(typist: str, named: str, tmp_path: Path) -> None:
+    a_folder(tmp_path, present=20, extra='\n[input]\nnumbering = "per-file"\n')
+    for team, ballots in (("一组", TEN), ("二组", ("○○○×", "○×○○") * 5)):
+        for entry, signs in (("甲", team == "一组"), ("乙", team == typist)):
+            rows = ballot_rows([(*one, "张建国") for one in ballots], ("票号", *NAMES, "录入人"))
+            with (tmp_path / f"{entry}{team}.csv").open("w", encoding="utf-8" + "-sig" * (entry == "甲")) as file:
+                file.writelines(",".join(map(str, row if signs else row[:-1])) + "\n" for row in rows)
+    seconds = ("--second", "乙二组.csv", "--second", "乙一组.csv")
+    said = tally("count", "甲一组.csv", "甲二组.csv", *seconds, "--json", cwd=tmp_path).json["problems"]
+    assert [one["place"] for one in said if one["code"] == "T359"] == [named] * bool(named)
+
+
+@pytest.mark.parametrize(
+    ("above", "merged"),
+    [
+        (("", "继续提名的候选人", "", "", "", "新提名的候选人"), "B1:E1"),
+        (("", "党委委员候选人计票表"), "B1:F1"),
+    ],
+)
+def test_headings_that_set_nobody_apart(above: tuple[str, ...], merged: str, tmp_path: Path) -> None:
+    rows = ballot_rows(["○○○○○×"] * 6 + ["○○○○×○"] * 4, ("票号", *SIX))
+    (book := load_workbook(a_workbook(tmp_path / "b.xlsx", {"党委委员": [above, *rows]}))).active.merge_cells(merged)
+    book.save(tmp_path / "b.xlsx")
+    run = tally("count", "b.xlsx", "--seats", "5", cwd=tmp_path)
+    assert (run.status, "T281" in run.err) == (0, False), run.err
+
+
+@pytest.mark.parametrize(
+    ("heading", "usual", "odd"),
+    [
+        ("确认时间", ["11月2日"] * 5, "11月3日"),
+        ("是否入选后备干部", ["是"] * 5, "否"),
+        ("是否为本次党代会正式代表", ["是"] * 5, "否"),
+        ("本人确认", SIX[:5], "已电话确认"),
+        ("简历", ["2015年任村党支部书记"] * 5, "2021年任村民选举委员会主任，后退出选举委员会参选村主任"),
+    ],
+)
+def test_columns_that_say_nothing_of_standing(heading: str, usual: Sequence[str], odd: str, tmp_path: Path) -> None:
+    rows = [("姓名", heading), *zip(SIX, (*usual, odd), strict=True)]
+    a_workbook(a_folder(tmp_path, seats=5) / "candidates.xlsx", {"党委委员": rows})
+    run = tally("verify-margin", cwd=tmp_path)
+    assert (run.status, "T279" in run.err) == (0, False), run.err

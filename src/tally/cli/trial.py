@@ -183,7 +183,9 @@ def _without_a_folder(problem: Problem, line: str) -> Problem:
         return problem
     remedy = say("{remedy}。还没有 election.toml，先输入：{line}", remedy=problem.remedy, line=line)
     if problem.code == "T355":
-        remedy = say("{remedy}。只试算，把各工作表改名为“一组”“二组”就行", remedy=remedy)
+        remedy = say(
+            "{remedy}。只试算，把各工作表改名为“一组”“二组”（两种选票的写“党委一组”“纪委一组”）就行", remedy=remedy
+        )
     if options := " / ".join(f"--typed {argument(one)}" for one in dict.fromkeys(options_in(problem.remedy))):
         remedy = say("{remedy}。只试算，照同样的意思在刚才的命令后面加 {options}", remedy=remedy, options=options)
     return replace(problem, remedy=remedy)

@@ -27,7 +27,7 @@ _LEAVES = regex(
     "|取消.{0,6}资格|资格已?被?取消|退选|不再?参加[本这]次(换届)?选举"
 )
 _STRUCK_OFF = regex(
-    "取消(.{0,3}(候选人|参选|提名))?资格|不再?(作为|列为|列入)(正式)?(候选人|人选)|撤回提名|(不再?参加[本这]次|退出([本这]次)?)(换届)?选举"
+    "取消(.{0,3}(候选人|参选|提名))?资格|不再?(作为|列为|列入)(正式)?(候选人|人选)|撤回提名|(不再?参加[本这]次|退出([本这]次)?)(换届)?选举(?!委员会)"
 )  # under any heading
 _MAY_NOT = regex("得票无效|不再?参(选|加选举)|预备党员|留党[察查]看|[无没]有?被选举权")
 _DENIES = regex(
@@ -62,7 +62,7 @@ _FAILS = regex(
 _PASSES = regex("[√是有1]|通过|同意|正式|合格")
 _STANDING = regex(
     "[候参当]选|结果|状态|正式|批复|[审报]批|批准|同意|确定|列入|上票|序号|票上?的?[顺次]序|类[别型]|性质|资格|被选举权|^(是否|已)提名$"
-    "|通过|审[定议]|入[围选]|确认"
+    "|(通过|审[定议]|入[围选]|确认)(?!时间|日期|后备)"
 )  # headings
 _OF_MOVES = regex("进退|去留|留转|(调整|安排|使用)(意见|建议|方案)")  # headings
 _MOVES_OUT = regex("拟?(退任?|转[出任岗]?|去|改非|改任(非领导|.级).{0,4}|转任职级.{0,4}|退休|退二线|另有任用)")
@@ -172,7 +172,7 @@ def doubting_notes(table: Table, rows: Sequence[Row], candidates: Sequence[Candi
     )
     over = [(at, text) for at, text in above if not _OF_A_LIFE.search(text)]
     heads = [(at, text) for at, text in over if len(text) <= 8]
-    questions = [(at, text) for at, text in over if 8 < len(text) <= _LONGEST and "是否" in text]
+    questions = [(at, text) for at, text in over if 8 < len(text) <= _LONGEST and re.search("是否.*(?<!代表)$", text)]
     states = {at for at, text in heads if _STATE.search(text)}
     headed = {at for at, _ in around}
     leaving = {at: text for at, text in heads if _LEAVES.search(text) and not _POINTS.search(text)}  # 是否退出
@@ -272,7 +272,7 @@ def _not_chosen(table: Table, rows: Sequence[Row]) -> Iterator[tuple[int, str]]:
         staged = any(map(_LATER_STAGE.fullmatch, texts))
         again = {normalise(text).key for text in texts if len(text) <= _LONGEST}
         absent = [row for row in rows if normalise(row["name"]).key not in again]
-        if 2 * len(absent) < len(rows) and not _OF_A_LIFE.search(heading):
+        if 2 * len(absent) < len(rows) and not _OF_A_LIFE.search(heading) and "本人" not in heading:  # signatures
             yield from ((row.number, f"{heading}：—") for row in absent)
         for row, text in zip(rows, texts, strict=True):
             if (ticked and not any(map(str.isalnum, text)) and text not in _YES) or (staged and "初步" in text):

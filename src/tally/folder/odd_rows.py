@@ -73,7 +73,7 @@ def spelt_twice(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
     people = [(row, name_key(row["name"])) for row in rows if len(rows) <= _OF_A_COMMITTEE]
     for (first, key), (row, other) in combinations(people, 2):
         given = (column for column in _PARTICULARS if first[column] and row[column])
-        differing = {column for column in given if _particular(first, column) != _particular(row, column)}
+        differing = {column for column in given if _differ(column, first[column], row[column])}
         if key == other or differing - {"position"}:
             continue
         if differing:  # two hands word a post in two ways
@@ -94,10 +94,13 @@ def spelt_twice(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
             yield warning("T281", table.place(row.number, row.columns["name"]), found, remedy)
 
 
-def _particular(row: Row, column: str) -> object:
-    """Return what a row says of its person; a month of birth however it is written."""
-    month = month_of(row[column]) if column == "born" else None
-    return (month.year, month.month) if month else row[column]
+def _differ(column: str, one: str, other: str) -> bool:
+    """Whether two cells say different things of their people. A birth may be written in many ways, and with or
+    without its day, which is then the first."""
+    ours, theirs = (month_of(text) if column == "born" else None for text in (one, other))
+    if ours and theirs and 1 in (ours.day, theirs.day):
+        return (ours.year, ours.month) != (theirs.year, theirs.month)
+    return (ours or one) != (theirs or other)
 
 
 def specimens(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:

@@ -15,7 +15,8 @@ from tally.domain.regex import regex
 from tally.sheets.grid import Grid
 
 _NUMBERED = regex(r"[(（]?\d{1,2}\D")  # a heading
-_ONCE_MORE = regex(r"(.{2,}?)[._]?\d")  # what tables and exports make of a heading that is there already
+_ONCE_MORE = regex(r"(.+?\D)[._]?\d")  # what tables and exports make of a heading that is there already
+_OVER_THEM = regex(r"[^表单]{0,8}候选人[^表单]{0,12}")  # and no title of the sheet
 _FEW = 2  # columns
 
 
@@ -47,7 +48,9 @@ def _the_rest(contest: Contest, alike: int) -> list[str]:
 def _under_one_title(grid: Grid, headings: Headings) -> int:
     """Return how many candidates, from the first on, stand under a cell 候选人 that is merged over them."""
     for area in grid.merged:
-        title = grid.text(area.first_row, area.first_column)
-        if area.last_row == headings.row - 1 and area.first_column == min(headings.candidates) and "候选" in title:
+        if area.last_row != headings.row - 1 or area.first_column != min(headings.candidates):
+            continue
+        title, beside = (grid.text(area.first_row, column) for column in (area.first_column, area.last_column + 1))
+        if _OVER_THEM.fullmatch("".join(title.split())) and not _OVER_THEM.fullmatch(beside.strip()):
             return sum(column <= area.last_column for column in headings.candidates)
     return 0

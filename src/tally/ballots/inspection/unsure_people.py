@@ -59,6 +59,7 @@ def unsure_people(contest: ContestSeen, parts: Sequence[PartSeen], where: str) -
         found = say("{how}，已算作一名候选人，也算进了差额", how=how, name=name)
         remedy = say(
             "没有印在选票上的，删去这一列，已有 candidates.xlsx 的也从里面删去；另选的人逐票填在“另选他人1”一列"
+            "。印着的，不用改"
         )
         yield warning("T281", where, found, remedy)
     if not all(part.mentions for part in own):  # some sheet has them as headings

@@ -68,3 +68,8 @@ def test_teams_too_small_to_show_a_habit_alone(
     command, file = ("merge", "out/{}.partial.json") if at_places else ("count", "{}.xlsx")
     said = tally(command, *map(file.format, TEAMS), cwd=folder).err
     assert ("已写入" in said, ASKED in said) == (True, asked), said
+
+
+def test_a_hall_too_small_to_show_a_habit(tmp_path: Path) -> None:
+    said = counted(tmp_path, [*[FOR_ONE, FOR_THE_OTHER] * 5, "○○○○○○○×_", *[FOR_THE_OTHER, FOR_ONE] * 5]).err
+    assert ("已写入" in said, ASKED in said) == (True, False), said

@@ -40,6 +40,7 @@ def test_honest_heaps_are_seldom_asked_about() -> None:
         ("录入人", ["张建国"] * 10, ["张建国"] * 10, "single"),
         ("录入人", ["张建国"] * 10, ["李秀英"] * 10, "double"),
         ("录入人", ["张建国", "李秀英"] * 5, ["李秀英", "张建国"] * 5, "double"),
+        ("录入人", *[["张建国", "李秀英"] * 5] * 2, "double"),
         ("录入时间", *[[f"10:0{at}:17" for at in range(10)]] * 2, "single"),
         ("录入时间", *[[f"10:0{at}:00" for at in range(10)]] * 2, "double"),
         ("录入时间", *[[f"10:0{at}" for at in range(10)]] * 2, "double"),

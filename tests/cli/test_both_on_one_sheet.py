@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from openpyxl import load_workbook
 
-from building import a_workbook
+from building import a_workbook, ballot_rows
 from running import Run, tally
 
 Rows = list[list[str]]
@@ -221,3 +221,23 @@ def test_a_rare_name_that_nobody_crossed_out(tmp_path: Path) -> None:
     rows[1][1] = "赞成"
     a_workbook(tmp_path / "a.xlsx", {"党委委员": rows})
     assert votes(tally(*line)) == [{"仉一": 3, "周谷雨": 2, "马立春": 1}]
+
+
+@pytest.mark.parametrize(
+    ("last", "first", "legend", "word", "got"),
+    [
+        ("陈大雪", "○×○", "L1", "弃权", 0),
+        ("陈大雪", "___", "L3", "弃权", 7),
+        ("仉一", "○×○", "L1", "赞成", 1),
+    ],
+)
+def test_the_only_word_under_the_last_name_heads_no_sum(
+    last: str, first: str, legend: str, word: str, got: int, tmp_path: Path
+) -> None:
+    others = "××_" if legend == "L3" else "○○×"
+    rows = ballot_rows([f"{first}_", *[f"{others}_"] * 7], ("票号", "王小满", "周谷雨", "马立春", last))
+    rows[1] = [*rows[1][:-1], word]
+    run = tally(
+        "count", a_workbook(tmp_path / "a.xlsx", {"党委委员": rows}), "--seats", 3, "--legend", legend, "--json"
+    )
+    assert {who["name"]: who["approve"] for who in run.json["contests"][0]["candidates"]}[last] == got, run.err

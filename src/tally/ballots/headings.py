@@ -21,7 +21,7 @@ from tally.ballots.parted_heading import parted_heading
 from tally.ballots.strange_column import strange_column
 from tally.domain.election import Contest
 from tally.domain.frozen import frozen
-from tally.domain.legend import fold
+from tally.domain.legend import WORDS, fold
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, info, place, warning
 from tally.domain.regex import regex
@@ -231,9 +231,12 @@ def row_sums(grid: Grid) -> set[int]:
         sums = {at for at, text in enumerate(headings) if text not in NEVER_READ and is_row_sum(grid, text, at, below)}
         ticked = {text for at, text in enumerate(headings) if at not in sums}
         sums = {at for at in sums if headings[at] not in ticked}  # else somebody's column of 赞成 without a tick
+        marks = (at for at in sums if headings[at] in WORDS)  # the only one under somebody's name
+        sums -= {at for at in marks if any(is_likely_name(folded(grid.text(up, at))) for up in range(row))}
         before = range(min(sums, default=0))
         signs = sum(fold(grid.text(row + 1, at)) in ("○", "×", "√") for at in before)
-        if signs > 1 or sum(is_likely_name(headings[at]) for at in before) > 2:
+        a_ballot = any(fold(grid.text(row, at)) in ("○", "×", "√") for at in before)
+        if (signs > 1 and not a_ballot) or sum(is_likely_name(headings[at]) for at in before) > 2:
             return sums
     return set()
 

@@ -138,6 +138,12 @@ def test_a_word_that_is_no_name_is_refused_where_it_was_written(tmp_path: Path) 
     assert "T612  k.xlsx › 核对 › J" in applied(tmp_path, "无").err
 
 
+def test_what_settling_leaves_unreadable_is_named_by_its_ballot(tmp_path: Path) -> None:
+    a, b = (ballot_rows([*PAPERS[:2], third, *PAPERS[3:]]) for third in ((*"○○××", "冯小寒", "○"), "○○××"))
+    compared(tmp_path, *([rows[0], *((100 + row[0], *row[1:]) for row in rows[1:])] for rows in (a, b)))
+    assert "党委委员 › 票号103 › 另选他人1" in applied(tmp_path, "乙甲").err
+
+
 def test_an_agreed_entry_that_was_settled_once_more(tmp_path: Path) -> None:
     compared(tmp_path, *(ballot_rows([first, *PAPERS[1:]]) for first in ("○○○×", "○○××")))
     (tmp_path / "k2.xlsx").write_bytes((tmp_path / "k.xlsx").read_bytes())

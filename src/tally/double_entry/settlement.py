@@ -25,7 +25,7 @@ from tally.domain.frozen import frozen
 from tally.domain.legend import WORDS, Mark, read_mark
 from tally.domain.message import say
 from tally.domain.people import Candidate
-from tally.domain.problem import Problem, errors_among, refuse, warning
+from tally.domain.problem import Problem, errors_among, place, refuse, warning
 from tally.domain.ruling import Ruling
 from tally.double_entry.carried_rulings import new_numbers
 from tally.double_entry.compare import Comparison
@@ -41,7 +41,7 @@ from tally.double_entry.settlement_sheet import (
 from tally.double_entry.standing import numbered, numbers_changed, ruled_before_settling, standing
 from tally.double_entry.team_entry import TEAM, MatchedTeams, team_fingerprint, team_rows
 from tally.sheets.grid import grid_of_rows
-from tally.sheets.table import Table
+from tally.sheets.table import Table, addressed
 
 _OF_LOOKS = ("T80", "T348", "T877", "T882")
 
@@ -163,10 +163,19 @@ def agreed_ballots(
     """Return the ballots that both entries stand for now, headings first, with their fingerprint; None, and why among
     the `problems`, when they cannot be read."""
     read = read_matrix(grid_of_rows(contest.office, SHEET, table), contest, election.method, contest.office)
-    problems += read.problems
+    problems += (_by_its_ballot(problem, contest, table) for problem in read.problems)
     if read.batch is None:
         return None
     return Agreed(contest, tuple(table), ((contest.id, fingerprint(read.batch, contest)),), batch=read.batch)
+
+
+def _by_its_ballot(problem: Problem, contest: Contest, table: Sequence[tuple[str, ...]]) -> Problem:
+    """Name a cell by 票号 and heading: its address is one in a table that nobody has yet."""
+    row, column = addressed(problem.place) or (0, None)
+    if not row:
+        return problem
+    headed = () if column is None else table[0][column : column + 1]
+    return replace(problem, place=place(contest.office, f"{NUMBER_HEADING}{table[row][0]}", *headed))
 
 
 def _no_longer_blank(row: tuple[str, ...], columns: Sequence[str], contest: Contest) -> tuple[str, ...]:

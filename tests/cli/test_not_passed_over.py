@@ -35,6 +35,25 @@ def test_a_heading_in_words_of_its_own(usual: str, odd: str, shown: bool, tmp_pa
     assert ("县里点头" in margin(tmp_path, "县里点头", *[usual] * 5, odd).err) == shown
 
 
+@pytest.mark.parametrize(
+    ("heading", "usual", "odd", "shown"),
+    [
+        ("单位及职务", "镇干部", "党政办主任，已退出", "党政办主任，已退出"),
+        ("单位及职务", "镇干部", "党政办主任（因病去世）", "去世"),
+        ("政治面貌", "中共党员", "中共党员（预备）", "预备"),
+        ("政治面貌", "中共党员", "入党积极分子", "入党积极分子"),
+        ("处分情况", "无", "留党察看一年", "留党察看"),
+        ("单位及职务", "镇干部", "民兵连长（预备役）", ""),
+        ("单位及职务", "镇干部", "镇干部，退出现役", ""),
+        ("入党时间", "2001.07（预备）", "2003.07（预备）", ""),
+        ("上届身份", "代表", "特邀代表", ""),
+    ],
+)
+def test_a_bar_in_any_cell_of_a_candidate_s_row(heading: str, usual: str, odd: str, shown: str, tmp_path: Path) -> None:
+    said = margin(tmp_path, heading, *[usual] * 5, odd).err
+    assert (said.count("T279"), f"陈大雪的备注写着“{shown}”" in said) == (bool(shown), bool(shown)), said
+
+
 def test_a_shorter_list_beside_the_first(tmp_path: Path) -> None:
     said = margin(tmp_path, "正式候选人", *SIX[:2], *SIX[3:], "").err
     assert (said.count("T279"), "马立春" in said) == (1, True), said

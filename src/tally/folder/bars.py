@@ -6,7 +6,8 @@ No more than these words is ever quoted: the rest of a row may be an illness or 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections import Counter
+from collections.abc import Collection, Container, Iterator, Sequence
 
 from tally.domain.regex import regex
 from tally.sheets.table import Table
@@ -63,6 +64,15 @@ def surely_bars(text: str) -> str:
         return aside[1]
     words = bar(text) if len(text) <= SHORT and not _OVER.search(text) else ""
     return words if SURE.search(words) or text.strip().removeprefix(words) in ("", "代表", "人员") else ""
+
+
+def barred_alone(table: Table, rows: Collection[int], *, but: Container[int]) -> dict[int, str]:
+    """Return by row the bar in a short cell of any column `but` some. What half a column says, such as 预备 beside the
+    day of joining, is how that column is filled."""
+    cells = ((row, at, text) for row in sorted(rows) for at, text in enumerate(table.rows[row]) if at not in but)
+    bars = [(row, at, words) for row, at, text in cells if 0 < len(text) <= SHORT and (words := surely_bars(text))]
+    times = Counter(at for _, at, _ in bars)
+    return {row: words for row, at, words in bars if 2 * times[at] < len(rows)}
 
 
 def _is_undone(before: str) -> bool:

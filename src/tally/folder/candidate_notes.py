@@ -14,7 +14,7 @@ from itertools import accumulate
 from tally.domain.legend import DITTO
 from tally.domain.people import Candidate
 from tally.domain.regex import regex
-from tally.folder.bars import bar, surely_bars
+from tally.folder.bars import bar, barred_alone, surely_bars
 from tally.folder.columns import Row
 from tally.folder.proposed_posts import without_a_seat
 from tally.folder.side_notes import side_notes
@@ -38,6 +38,7 @@ _DENIES = regex(
 _GONE = regex(  # behind a post, or in its place
     "([(（][^)）]{0,8}|^(?=已))(已被?[免撤停]职|已故|调离|已调(?![研解])|不再?参[加选]|立案|留置|党外(干部|人士)?[)）])"
     "|[(（](候补|备选|替补|列席|不提名|到龄退出|预备党员)[)）]|^(留置中?|预备党员)$|被(留置|逮捕)|开除党籍"
+    "|[，,；;、 ](已?退[出选]|不[再予]提名|弃选)。?$"
 )
 _TAKEN_OFF = regex("不愿|^已?取消$|[换撤拿][掉下]|退[出选]$|弃选|不[再予]?(参选|提名$|参加选举)")  # in brackets
 _DESCRIBES = regex(
@@ -180,6 +181,7 @@ def doubting_notes(table: Table, rows: Sequence[Row], candidates: Sequence[Candi
     standing = [(at, text) for at, text in (*heads, *questions) if at not in read and _STANDING.search(text)]
     moving = [(at, text) for at, text in heads if _OF_MOVES.search(text)]
     odd = dict((*_not_chosen(table, rows), *_odd_ones(table, rows, standing))) if rows else {}
+    barred = barred_alone(table, listed, but={at for at, text in around if _OF_A_LIFE.search(text)})
     common = Counter(text.strip() for row in rows for text in {*table.rows[row.number]})
     unseated = without_a_seat(candidates)
     aside = [*side_notes(table, rows, denies)]
@@ -210,7 +212,7 @@ def doubting_notes(table: Table, rows: Sequence[Row], candidates: Sequence[Candi
         unknown = (text for text in rare if (puts_in_doubt if text in noted else _is_no_description)(text))
         leaves = next(filter(_LEAVES.search, filter(None, (*remarks, *others))), "")
         known = leaves or gone or next(unknown, "") or _in_brackets(row, who) or odd.get(row.number)
-        yield known or next(moves, who.post if who in unseated else "")
+        yield known or barred.get(row.number) or next(moves, who.post if who in unseated else "")
 
 
 def somebody_left(table: Table, candidates: Sequence[Candidate]) -> str:

@@ -54,6 +54,20 @@ def test_a_bar_in_any_cell_of_a_candidate_s_row(heading: str, usual: str, odd: s
     assert (said.count("T279"), f"陈大雪的备注写着“{shown}”" in said) == (bool(shown), bool(shown)), said
 
 
+@pytest.mark.parametrize(
+    ("heading", "cells", "asked"),
+    [
+        ("委员会", ["党委委员"] * 4 + ["纪委委员"] * 2, True),
+        ("拟任职务", ["党委委员", "", "", "", "纪委委员", ""], True),
+        ("现任职务", ["党委委员"] * 4 + ["纪委委员"] * 2, False),
+        ("身份", ["党委委员", "村支书", "", "", "纪委委员", ""], False),
+        ("职务", ["", "党委委员", "", "", "纪委委员", ""], False),
+    ],
+)
+def test_a_column_of_nothing_but_both_committees(heading: str, cells: list[str], asked: bool, tmp_path: Path) -> None:
+    assert ("都算作同一种选票的候选人" in margin(tmp_path, heading, *cells).err) == asked
+
+
 def test_a_shorter_list_beside_the_first(tmp_path: Path) -> None:
     said = margin(tmp_path, "正式候选人", *SIX[:2], *SIX[3:], "").err
     assert (said.count("T279"), "马立春" in said) == (1, True), said

@@ -48,6 +48,7 @@ _OTHER_POST = {
     Kind.DW: regex("[乡镇]?纪工?委(委员|副书记)|[县区市]党代表"),
     Kind.JW: regex("[乡镇]?党工?委(委员|副?书记)|[县区市]党代表"),
 }
+_HELD = regex("[现原曾届兼]|单位")  # in the heading of posts that people have, or had
 _TITLES = 2  # rows
 DOUBTS = ("T278", "T279", "T281")
 """The warnings that somebody in a list may be no candidate."""
@@ -190,8 +191,12 @@ def _proposed_for_the_other(table: Table, rows: Sequence[Row], kind: Kind) -> It
 
 
 def _all_say_which(table: Table, rows: Sequence[Row], column: int) -> bool:
-    """Whether 拟任职务 or 备注 names a committee for most people: then it says for which one they stand."""
-    texts = (table.text(row.number, column).strip() for row in rows)
+    """Whether 拟任职务 or 备注 names a committee for most people, or any column names both and nothing else, if
+    only beside the first of each: then it says for which one they stand."""
+    texts = [table.text(row.number, column).strip() for row in rows]
+    named = {next((kind for kind, body in _OTHER_BODY.items() if body.fullmatch(text)), None) for text in texts if text}
+    if texts[0] and named == {*_OTHER_BODY} and not _HELD.search(table.text(rows[0].number - 1, column)):
+        return True
     proposed = (text for text in texts if column == rows[0].columns.get("post") or "候选人" in text)
     return 2 * sum(any(body.fullmatch(text) for body in _OTHER_BODY.values()) for text in proposed) > len(rows)
 

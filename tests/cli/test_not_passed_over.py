@@ -128,3 +128,21 @@ def test_one_town_in_two_folders_is_said_once(tmp_path: Path) -> None:
         a_whole_folder(tmp_path / name)
     said = tally("count", "--all", tmp_path).err
     assert ("同一次选举有2个目录" in said, "T322" in said) == (True, False)
+
+
+@pytest.mark.parametrize(("note", "asked"), [("已退出", True), ("退出现役", False), ("已退出村两委", False)])
+def test_a_candidate_who_has_left_by_the_roster(note: str, asked: bool, tmp_path: Path) -> None:
+    others = ((f"{first}{last}山", "") for first in "赵钱" for last in "春夏")
+    a_workbook(
+        tmp_path / "roster.xlsx", {"名册": [("姓名", "备注"), *zip(SIX, [""] * 5 + [note], strict=True), *others]}
+    )
+    assert ("说的是陈大雪" in margin(tmp_path, "性别", *"男" * 6).err) == asked
+
+
+def test_a_form_s_question_for_the_opposed_goes_on_from_the_one_before(tmp_path: Path) -> None:
+    rows: list[tuple[object, ...]] = [("序号", "提交答卷时间", "1、您赞成的党委委员候选人", "2、您反对的")]
+    for at, ballot in enumerate(TEN, start=1):
+        chosen = ("┋".join(who for who, mark in zip(SIX, ballot, strict=False) if mark == sign) for sign in "○×")
+        rows.append((at, f"2026-12-19 09:{at:02}:00", *chosen))
+    run = tally("count", a_workbook(tmp_path / "b.xlsx", {"党委委员": rows}), "--seats", "3", "--json")
+    assert [[who["approve"] for who in one["candidates"]] for one in run.json["contests"]] == [[10, 10, 7, 3]]

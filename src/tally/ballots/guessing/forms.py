@@ -117,5 +117,7 @@ def of_form(grid: Grid) -> tuple[Contest, ...]:
         if chosen and 2 * sum(map(is_a_name, people)) > len(people):
             office = re.search("[党纪]工?委委员", question) or re.search(OFFICE, question)
             untitled = question.strip() if noted else grid.sheet or grid.file
+            if found and re.search("(不赞成|不同意|反对|弃权)的", question):  # it goes on from the question before
+                untitled = [*found][-1]
             found.setdefault(office[0] if office else untitled, []).extend(people)
     return tuple(contest for office, people in found.items() for contest in contest_of(office, people))

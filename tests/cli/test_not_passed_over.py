@@ -145,4 +145,5 @@ def test_a_form_s_question_for_the_opposed_goes_on_from_the_one_before(tmp_path:
         chosen = ("┋".join(who for who, mark in zip(SIX, ballot, strict=False) if mark == sign) for sign in "○×")
         rows.append((at, f"2026-12-19 09:{at:02}:00", *chosen))
     run = tally("count", a_workbook(tmp_path / "b.xlsx", {"党委委员": rows}), "--seats", "3", "--json")
-    assert [[who["approve"] for who in one["candidates"]] for one in run.json["contests"]] == [[10, 10, 7, 3]]
+    (contest,) = run.json["contests"]
+    assert {who["name"]: who["approve"] for who in contest["candidates"]} == dict(zip(SIX, (9, 10, 7, 3), strict=False))

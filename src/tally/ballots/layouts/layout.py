@@ -24,7 +24,7 @@ WITHIN = 50  # headings stand in the first rows (or, of a turned sheet, columns)
 APPROVE, OPPOSE, ABSTAIN, UNCLEAR = "赞成", "不赞成", "弃权", "无法辨认"
 APPROVING = frozenset({"赞成", "同意", "赞成票", "同意票", "得赞成票", "approve", "yes", "for"})
 OPPOSING = frozenset(
-    {"不赞成", "反对", "不同意", "不赞成票", "得不赞成票", "不同意票", "反对票", "oppose", "no", "against"}
+    {"不赞成", "反对", "不同意", "不赞成票", "得不赞成票", "不同意票", "反对票", "得反对票", "oppose", "no", "against"}
 )
 ABSTAINING = frozenset({"弃权", "弃权票", "得弃权票", "abstain", "blank"})
 UNCLEARING = frozenset(

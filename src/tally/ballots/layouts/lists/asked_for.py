@@ -19,6 +19,9 @@ _OPPOSED = regex(
     r"(?![的人者,，请可则就]{0,4}(不|勿|无需|留空|空着))"
     r"|not ?(be ?)?(elect|approve|support)|disapprove"
 )
+_OF_NO_NAME = regex(  # these say what becomes of the question, of a ballot or of the last
+    "[(（]已删除[)）]|不选.{0,3}(无效|作废|废票)|得票[最较]?[少低]的?[者人]?被?(落选|淘汰|差额?掉)"
+)
 _ABSTAINED = regex("弃权票?的?(候选人|姓名|名单|人[选员]?)?")
 _NEGATION = regex(
     r"[不未没非勿掉×✗✘]|弃权|放弃|出局|除名|除了?[谁哪]|(?<!\d)0[=＝为是表示代]*(赞成|同意)|"
@@ -46,6 +49,7 @@ def asked_for(question: str, *, ticked: bool) -> str:
     asked = "".join(question.split()).lower()
     if _ABSTAINED.fullmatch(asked):
         return ABSTAIN
+    asked = _OF_NO_NAME.sub("", asked)
     rest = _OPPOSED.sub("", asked)
     if rest != asked:
         return "" if _APPROVED.search(rest) else OPPOSE

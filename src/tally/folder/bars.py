@@ -29,7 +29,7 @@ _DENIED = regex(  # before such words; 因非法集资被 and 未缴党费被 de
 )
 _AT_WORK = regex("(负责|办理|查办|牵头|主持|宣读|分管|发展|培养)[^被]*$")  # the discipline committee detains others
 _OF_KIN = regex("([父母]亲?|[家亲][属人]|爱人|配偶|丈夫|妻子)(因病|已)?$")
-_OVER = regex("(?<![未待])转正$|转为正式|[已，](解除(?!.{0,4}(职务|合同))|恢复)|已满")
+_OVER = regex("(?<![未待])转正$|转为正式|预备期满(?!.{0,3}[未待不])|[已，](解除(?!.{0,4}(职务|合同))|恢复)|已满")
 _VOUCHES = regex("承办|经办|介绍|联系")  # headings
 _OF_THE_RIGHT = regex(
     "(是否|有无)?(具?有|为|已)?(被选举权|(代表|参选|候选人)资格|(资格)?审查(结果|意见)?|通过|正式党员|转正)"
@@ -48,7 +48,7 @@ def bar(text: str) -> str:
     """
     clauses = re.split("[，,。；;|]", text[:LONGEST])
     found = (said for words in (SURE, _PERHAPS, NO_MEMBER) for clause in clauses for said in words.finditer(clause))
-    return next((said[0] for said in found if not _is_undone(said.string[: said.start()])), "")
+    return next((said[0] for said in found if not is_undone(said.string[: said.start()])), "")
 
 
 def surely_bars(text: str) -> str:
@@ -60,7 +60,7 @@ def surely_bars(text: str) -> str:
     ['预备', '党外', '', '']
     """
     aside = _ASIDE.search(text) if len(text) <= LONGEST and not _OVER.search(text.rstrip("）) ")) else None
-    if aside and not (aside[0][0] == "、" and _is_undone(text[: aside.start()])):  # 负责党员、团员 is a task
+    if aside and not (aside[0][0] == "、" and is_undone(text[: aside.start()])):  # 负责党员、团员 is a task
         return aside[1]
     words = bar(text) if len(text) <= SHORT and not _OVER.search(text) else ""
     return words if SURE.search(words) or text.strip().removeprefix(words) in ("", "代表", "人员") else ""
@@ -75,7 +75,8 @@ def barred_alone(table: Table, rows: Collection[int], *, but: Container[int]) ->
     return {row: words for row, at, words in bars if 2 * times[at] < len(rows)}
 
 
-def _is_undone(before: str) -> bool:
+def is_undone(before: str) -> bool:
+    """Whether the words before a bar deny it, or make it somebody else's."""
     return any(words.search(before) for words in (_DENIED, _AT_WORK, _OF_KIN))
 
 

@@ -33,14 +33,16 @@ _MAY_NOT = regex("得票无效|不再?参(选|加选举)|预备党员|留党[察
 _DENIES = regex(
     "^[否×✕✗✘╳xX?？]$|[改转][为作].{0,8}候选|取消|票无效|不[再参作列予能宜符选当是合同通愿想称]|未[通获]|无法|[撤删]|辞去|请辞|离任|暂缓|[替换拿]下|立案|了$"
     "|(?<![上往历一]届)预选中?(落选|未当选)|^党外|^候补(委员)?$|[(（](候补|备选)[)）]|^原候选人$|被差|差额?[掉下]|淘汰|非(正式)?候选|死亡|列席|备用|[替递]补|(候补|后备|备选)的?(候选人|人选)|(权|资格|正式.{0,2}|转正)：[无没否×0]"
-    "|预备(党员|期)|非.{0,2}党员|[无没].{0,4}(权|资格)|调[离往走出]|调[任至到][县市区省](?!.*(现职|现任.{0,4}[镇乡村]|调回))|已调(?![研解])|转[出往]|免[去职]|停[职止]|留置|逮捕|不提名|察看|留党查看|开除|接受.{0,4}[审调]查"
+    "|预备(党员|期)|非.{0,2}党员|[无没].{0,4}(权|资格)|调[离往走出]|调[任至到][县市区省](?!.*(现职|现任.{0,4}[镇乡村]|调回))|已调(?![研解入])|转[出往]|免[去职]|停[职止]|留置|逮捕|不提名|察看|留党查看|开除|接受.{0,4}[审调]查"
 )
 _GONE = regex(  # behind a post, or in its place
-    "([(（][^)）]{0,8}|^(?=已))(已被?[免撤停]职|已故|调离|已调(?![研解])|不再?参[加选]|立案|留置|党外(干部|人士)?[)）])"
+    "([(（][^)）]{0,8}|^(?=已))(已被?[免撤停]职|已故|调离|已调(?![研解入])|不再?参[加选]|立案|留置|党外(干部|人士)?[)）])"
     "|[(（](候补|备选|替补|列席|不提名|到龄退出|预备党员)[)）]|^(留置中?|预备党员)$|被(留置|逮捕)|开除党籍"
-    "|[，,；;、 ](已?退[出选]|不[再予]提名|弃选)。?$"
+    "|[，,；;、 ](已?退[出选]|不[再予]提名|弃选|资格(不符|审查[不未]通过))。?$"
 )
-_TAKEN_OFF = regex("不愿|^已?取消$|[换撤拿][掉下]|退[出选]$|弃选|不[再予]?(参选|提名$|参加选举)")  # in brackets
+_TAKEN_OFF = regex(  # in brackets
+    "不愿|^已?(取消|作废|删[除去]|(预选)?落选)$|[换撤拿][掉下]|^已?换[成为]|退[出选]$|弃选|不[再予]?(参选|提名$|参加选举)|^资格不符"
+)
 _DESCRIBES = regex(
     "[任员长族岁届村镇乡县区局办所站校男女兼]|(支部|社区)$|书记|主席|干部|人选|候选|提名|推荐|[差等]额|新[进增提]|提拔|交流|挂职|选调"
     "|学[历士位]|[本专正副]科|大[专学]|研究生|[硕博]士|现役|退[役伍]|转业|代表|得票|另选|同名|[分主]管|负责|年轻|[0-9]后"
@@ -58,7 +60,7 @@ _STATE = regex(
 )  # headings
 _FAILS = regex(
     "[不未](通过|合格|同意|批准)|不[再予](提名|参选|列入)|列席"
-    "|群众|(共青)?团员|非党员?|党外|无党派|民[盟革建进]( .{0,8})?"
+    "|群众|(共青)?团员|非党员?|党外|无党派|未入党|待转正|(民[盟革建进]|农工党|致公党|九三学社)([盟党会社]员| .{0,8})?"
 )  # under any heading
 _PASSES = regex("[√是有1]|通过|同意|正式|合格")
 _STANDING = regex(
@@ -181,7 +183,8 @@ def doubting_notes(table: Table, rows: Sequence[Row], candidates: Sequence[Candi
     standing = [(at, text) for at, text in (*heads, *questions) if at not in read and _STANDING.search(text)]
     moving = [(at, text) for at, text in heads if _OF_MOVES.search(text)]
     odd = dict((*_not_chosen(table, rows), *_odd_ones(table, rows, standing))) if rows else {}
-    barred = barred_alone(table, listed, but={at for at, text in around if _OF_A_LIFE.search(text)})
+    lives = {at for at, text in around if _OF_A_LIFE.search(text) or text.endswith(("简历", "表现", "业绩", "实绩"))}
+    barred = barred_alone(table, listed, but=lives)
     common = Counter(text.strip() for row in rows for text in {*table.rows[row.number]})
     unseated = without_a_seat(candidates)
     aside = [*side_notes(table, rows, denies)]

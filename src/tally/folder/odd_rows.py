@@ -107,10 +107,13 @@ def specimens(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
     """Warn of one or two names that blank forms use as examples, among many that are not (T278)."""
     left = [row for row in rows if name_key(row["name"]) in _OF_EXAMPLES]
     for row in left if len(left) <= 2 and len(rows) - len(left) >= FULL_ROWS else ():
-        found = say("“{name}”像是空表里留下的样例，已算作一名候选人", name=row["name"])
-        yield warning(
-            "T278", table.place(row.number, row.columns["name"]), found, say("不是人的，删去；是姓名的，不用改")
-        )
+        yield like_a_specimen(table, row)
+
+
+def like_a_specimen(table: Table, row: Row) -> Problem:
+    """Return that a row may be the example of a blank form (T278)."""
+    found = say("“{name}”像是空表里留下的样例，已算作一名候选人", name=row["name"])
+    return warning("T278", table.place(row.number, row.columns["name"]), found, say("不是人的，删去；是姓名的，不用改"))
 
 
 def odd_rows(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:

@@ -7,6 +7,7 @@ from collections.abc import Iterator, Sequence
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.folder.columns import UNUSED, Row
+from tally.folder.odd_rows import like_a_specimen
 from tally.sheets.table import Flaw, Table
 
 _SHORT = ("gender", "ethnic_group", "born")
@@ -19,6 +20,8 @@ def out_of_line(table: Table, rows: Sequence[Row], said: set[int]) -> Iterator[P
     the margin. Of some rows enough is `said`."""
     for column in range(rows[0].columns["name"]) if len(rows) > _TELLING else ():
         numbers = [table.text(row.number, column).rstrip(".、") for row in rows]
+        if numbers[: _TELLING + 1] == ["0", "1", "2", "3"] and rows[0].number not in said:
+            yield like_a_specimen(table, rows[0])
         if numbers[:_TELLING] == ["1", "2", "3"]:
             merged = table.merged_down(column, rows[0].number)  # two rows under one number are one person
             serial = table.text(rows[0].number - 1, column).strip().casefold() in UNUSED  # ranks may be equal

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 from collections.abc import Container, Iterable, Iterator, Sequence
 from contextlib import suppress
@@ -17,6 +18,7 @@ from tally.ballots.rulings.rulings_file import holds_rulings
 from tally.ballots.unfollowed.routine_words import own_names
 from tally.ballots.weighty_words import UNDOES, weight
 from tally.domain.election import Election
+from tally.domain.kinds import Stage
 from tally.domain.problem import Problem, Problems
 from tally.domain.regex import regex
 from tally.folder.further_sheets import PRIVATE
@@ -32,8 +34,12 @@ _SHEETS = 12  # that are looked at
 # Other columns that single somebody out tell of health, kin or a reprimand. 备注 itself is read.
 _OF_REMARKS = regex("|其[他它]|附?注|提示|备注.{1,2}|(调整|变[动更]|更正|最新|提名|参选)?(情况)?(说明)?|.{0,4}意见")
 _A_TITLE = regex(
-    "(?s)(?!.*(初步|考察|草案|讨论稿|推荐|[候替递]补|备选|[镇乡]长|主席)).*名单"
+    "(?s)(?!.*(初步|考察|草案|讨论稿|推荐|[候替递]补|备选|[镇乡]长|主席|两委|上一?届|现任|[监计]票)).*名单"
 )  # of the list itself, and not of one that came before it
+_A_TERM, _A_TOWN = (
+    regex("第[一二三四五六七八九十]{1,3}届"),
+    regex(r"[^\W\d乡全我本届年的]{2}(?:[镇乡]|街道)(?=[党纪]工?委)"),
+)
 _A_YEAR = regex(r"(20\d\d)年")
 _STANDS = regex(
     "(拟任)?(副?书记|纪委书记|委员|(正式|新?提名|推荐|(候选人)?预备)?(候选人|人选))|.*([差等]额|[留连]任|新进)"
@@ -97,7 +103,11 @@ def beside_candidates(election: Election) -> Iterator[Unused]:
 
 def _is_its_title(text: str, election: Election) -> bool:
     old = any(int(year) < election.date.year - 1 for year in _A_YEAR.findall(text))
-    return bool(_A_TITLE.fullmatch(text)) and not old and not of_another_congress(text, election)
+    own = " ".join((election.title, election.unit, election.term, *(one.office for one in election.contests)))
+    own += " 预选" * (election.stage is not Stage.FORMAL)
+    occasions = (*_A_TERM.findall(text), *_A_TOWN.findall(text), *re.findall("预选(?!产生)|出席.{1,12}代表", text))
+    other = old or of_another_congress(text, election) or any(words not in own for words in occasions)
+    return bool(_A_TITLE.fullmatch(text)) and not other
 
 
 def _is_of_seats(texts: Sequence[str], election: Election) -> bool:

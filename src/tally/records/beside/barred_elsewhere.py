@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
+from datetime import date
 from itertools import chain
 from typing import Any
 
@@ -15,6 +16,7 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, warning
 from tally.domain.regex import regex
 from tally.folder.bars import LONGEST, SHORT, SURE, bar, barred_rows
+from tally.folder.probation import lasting
 from tally.folder.roster import ROSTER
 from tally.names.normalise import name_key
 from tally.records.beside.other_candidates import A_LIST, notes_in
@@ -54,7 +56,9 @@ def barred(election: Election, people: set[str], said: Sequence[Problem], *, ele
     printed = {name_key(who.name) for contest in election.contests for who in contest.candidates}
     told = [str(one.found) for one in said if one.code in ("T279", "T885")]
     for where, name, words in chain(_in_lists(election, people), _in_notes(election, people)):
-        if (SURE.search(words) or "：" in words) and not any(name in one and words in one for one in told):
+        if (SURE.search(words) or "：" in words or words == "预备") and not any(
+            name in one and words in one for one in told
+        ):
             people.discard(name)
             found = say("{name}当选；这里写着“{note}”，没有读入", name=name, note=words)
             found = found if elected else say("这里写着{name}“{note}”，没有读入", name=name, note=words)
@@ -78,7 +82,9 @@ def _in_lists(election: Election, people: Collection[str]) -> _Bars:
                 asked = {*people} - {*(election.roster or ())} if path.name == ROSTER else people  # `mentions` has them
                 lives = path in own or path.name == ROSTER or A_LIST.fullmatch(path.name) is not None
                 for sheet in book.sheet_names[:MOST_FILES] if asked else ():
-                    found = _in_a_sheet(book.table(sheet), path.stem, lives=lives)
+                    table = book.table(sheet)
+                    found = _in_a_sheet(table, path.stem, lives=lives)
+                    found = chain(found, _on_probation(table, people, election.date) if path in own else ())
                     yield from (one for one in found if one[1] in asked and one[1] in people)
 
 
@@ -87,6 +93,14 @@ def _in_a_sheet(sheet: Table, file: str, *, lives: bool) -> _Bars:
         if not (lives and any(words in text and len(text) > SHORT for text in sheet.rows[row])):
             names = (name for text in texts for name in re.split("[、，,；;]|同志", text[:LONGEST]) if name)
             yield from ((sheet.place(row), name_key(name), words) for name in names)
+
+
+def _on_probation(sheet: Table, people: Collection[str], day: date) -> _Bars:
+    """Yield those whose own row tells of a probation that lasts."""
+    for row, texts in enumerate(sheet.rows):
+        if words := next(filter(None, (lasting(text, day) for text in texts if "预备" in text or "留党" in text)), ""):
+            names = (name_key(text) for text in texts if len(text) <= SHORT)
+            yield from ((sheet.place(row), name, words) for name in names if name in people)
 
 
 def _in_notes(election: Election, people: Collection[str]) -> _Bars:

@@ -77,6 +77,7 @@ _STAYS = regex("[不未没无否]|正常|继续|参[选加]|保留|(?i:false|n)"
 _OF_THE_RIGHT = regex("被选举权|资格|是否(为?预备|正式|转正|列席)")  # headings
 _OF_FULL_MEMBERS = regex("(是否)?(正式党员|有?被选举权)")  # headings
 _OF_A_LIFE = regex("次数|[上历往]一?届|首次|初次|连任|[职执从专]业.{0,2}资格|教师资格|期满(时间|日期)")  # headings
+_TELLS_A_LIFE = regex("(简历|表现|[业实]绩|奖[惩励]|荣誉)(情况)?$")  # headings
 _POINTS = regex(
     r"[\d一二三四五六七八九十]号|序号\d|第.{1,2}[位名行]|最后|[*＊※△▲★☆#]|斜体|[粗色线]|标[红黄灰]|[红灰]字|括号"
 )
@@ -183,7 +184,7 @@ def doubting_notes(table: Table, rows: Sequence[Row], candidates: Sequence[Candi
     standing = [(at, text) for at, text in (*heads, *questions) if at not in read and _STANDING.search(text)]
     moving = [(at, text) for at, text in heads if _OF_MOVES.search(text)]
     odd = dict((*_not_chosen(table, rows), *_odd_ones(table, rows, standing))) if rows else {}
-    lives = {at for at, text in around if _OF_A_LIFE.search(text) or text.endswith(("简历", "表现", "业绩", "实绩"))}
+    lives = {at for at, text in around if _OF_A_LIFE.search(text) or _TELLS_A_LIFE.search(text)}
     barred = barred_alone(table, listed, but=lives)
     common = Counter(text.strip() for row in rows for text in {*table.rows[row.number]})
     unseated = without_a_seat(candidates)

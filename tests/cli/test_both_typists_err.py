@@ -141,7 +141,7 @@ def test_a_word_that_is_no_name_is_refused_where_it_was_written(tmp_path: Path) 
 def test_what_settling_leaves_unreadable_is_named_by_its_ballot(tmp_path: Path) -> None:
     a, b = (ballot_rows([*PAPERS[:2], third, *PAPERS[3:]]) for third in ((*"○○××", "冯小寒", "○"), "○○××"))
     compared(tmp_path, *([rows[0], *((100 + row[0], *row[1:]) for row in rows[1:])] for rows in (a, b)))
-    assert "党委委员 › 票号103 › 另选他人1" in applied(tmp_path, "乙甲").err
+    assert "党委委员 › 票号103 › 另选他人1\n" in applied(tmp_path, "乙甲").err
 
 
 def test_an_agreed_entry_that_was_settled_once_more(tmp_path: Path) -> None:

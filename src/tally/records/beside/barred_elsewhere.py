@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
-from datetime import date
 from itertools import chain
 from typing import Any
 
@@ -16,9 +15,9 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, warning
 from tally.domain.regex import regex
 from tally.folder.bars import LONGEST, SHORT, SURE, bar, barred_rows
-from tally.folder.probation import lasting
 from tally.folder.roster import ROSTER
 from tally.names.normalise import name_key
+from tally.records.beside.lives import barred_in_lives
 from tally.records.beside.other_candidates import A_LIST, notes_in
 from tally.records.beside.unused_ballots import MOST_FILES
 from tally.records.beside.workbooks import MOST_BYTES, too_wide
@@ -55,7 +54,8 @@ def barred(election: Election, people: set[str], said: Sequence[Problem], *, ele
     people -= {name_key(name) for contest in election.contests for name in contest.eligible}
     printed = {name_key(who.name) for contest in election.contests for who in contest.candidates}
     told = [str(one.found) for one in said if one.code in ("T279", "T885")]
-    for where, name, words in chain(_in_lists(election, people), _in_notes(election, people)):
+    bars = _in_lists(election, people), barred_in_lives(election, people), _in_notes(election, people)
+    for where, name, words in chain(*bars):
         if (SURE.search(words) or "：" in words or words == "预备") and not any(
             name in one and words in one for one in told
         ):
@@ -82,9 +82,7 @@ def _in_lists(election: Election, people: Collection[str]) -> _Bars:
                 asked = {*people} - {*(election.roster or ())} if path.name == ROSTER else people  # `mentions` has them
                 lives = path in own or path.name == ROSTER or A_LIST.fullmatch(path.name) is not None
                 for sheet in book.sheet_names[:MOST_FILES] if asked else ():
-                    table = book.table(sheet)
-                    found = _in_a_sheet(table, path.stem, lives=lives)
-                    found = chain(found, _on_probation(table, people, election.date) if path in own else ())
+                    found = _in_a_sheet(book.table(sheet), path.stem, lives=lives)
                     yield from (one for one in found if one[1] in asked and one[1] in people)
 
 
@@ -93,14 +91,6 @@ def _in_a_sheet(sheet: Table, file: str, *, lives: bool) -> _Bars:
         if not (lives and any(words in text and len(text) > SHORT for text in sheet.rows[row])):
             names = (name for text in texts for name in re.split("[、，,；;]|同志", text[:LONGEST]) if name)
             yield from ((sheet.place(row), name_key(name), words) for name in names)
-
-
-def _on_probation(sheet: Table, people: Collection[str], day: date) -> _Bars:
-    """Yield those whose own row tells of a probation that lasts."""
-    for row, texts in enumerate(sheet.rows):
-        if words := next(filter(None, (lasting(text, day) for text in texts if "预备" in text or "留党" in text)), ""):
-            names = (name_key(text) for text in texts if len(text) <= SHORT)
-            yield from ((sheet.place(row), name, words) for name in names if name in people)
 
 
 def _in_notes(election: Election, people: Collection[str]) -> _Bars:

@@ -19,6 +19,7 @@ from tally.folder.candidate_notes import speaks_against
 from tally.folder.election import FILE
 from tally.folder.roster import ROSTER
 from tally.names.normalise import name_key
+from tally.records.beside.lives import barred_in_lives
 from tally.rules.candidate_surplus import contest_surplus, still_standing, surplus_is_required
 from tally.rules.rulebook import rule_book
 from tally.sheets.workbook import open_workbook
@@ -50,7 +51,8 @@ def margin_in_doubt(election: Election, asked_about: Collection[str] = ()) -> It
         margin = contest_surplus(book, election, contest)
         if margin.holds and surplus_is_required(book, election, contest):
             spare = margin.candidates - margin.need_candidates
-            for where, names in (*_gone(contest, notes, lists), (ROSTER, _barred(contest, election))):
+            barred = (ROSTER, _barred(contest, election)), _by_their_lives(contest, election)
+            for where, names in (*_gone(contest, notes, lists), *barred):
                 if len(names) > spare and not any(name_key(name) in asked_about for name in names):
                     found = say("照这里，{names}不再是{office}候选人，差额就不够了", names=names, office=contest.office)
                     yield warning("T885", where, found, _REMEDY, margin.rule)
@@ -75,6 +77,14 @@ def _barred(contest: Contest, election: Election) -> tuple[str, ...]:
     free = {who.key for who in election.people or () if not any(map(surely_bars, who.notes))}
     barred = {who.key for who in election.people or ()} - free - {*map(name_key, contest.eligible)}
     return tuple(who.name for who in still_standing(contest) if who.key in barred)
+
+
+def _by_their_lives(contest: Contest, election: Election) -> tuple[str, tuple[str, ...]]:
+    """Return the candidates whose own row bars them, and the first such row; not those whose remark was shown."""
+    shown = {name_key(str(one.found.values.get("name"))) for one in election.remarks if one.code == "T279"}
+    people = {who.key for who in still_standing(contest)} - shown - {*map(name_key, contest.eligible)}
+    rows = {key: where for where, key, _ in barred_in_lives(election, people)}
+    return next(iter(rows.values()), ""), tuple(who.name for who in contest.candidates if who.key in rows)
 
 
 def _gone(

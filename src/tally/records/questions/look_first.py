@@ -6,7 +6,6 @@ makes just such a ballot, and marks that are filled down just such a stretch: th
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Container, Iterator, Sequence
 from functools import reduce
 from itertools import chain, islice
@@ -24,16 +23,18 @@ from tally.records.questions.at_stake import decided_by, is_told, votes_of, with
 from tally.records.questions.like_piles import equal_piles
 from tally.records.questions.other_readings import printed_as_listed, unproven_order
 from tally.records.questions.ranked_figures import ranked_figures
+from tally.records.questions.slips_together import ASKED_ALONE, only_together
 from tally.records.questions.spare_crosses import crosses_left_out, somebody_left_out, spare_crosses
 from tally.records.questions.tidy_stretches import tidy_stretches
 from tally.records.questions.unlike_piles import rather_unlike
 from tally.records.questions.warned_of import warnings_that_decide
-from tally.records.questions.withholding import Withholding, at_most, withholding
+from tally.records.questions.withholding import Withholding, at_most, turned_round, withholding
 
 _HANDFUL = 10  # numbers or ranges in one sentence
 _A_RUN = 4  # ballots
 _WITH_BLANKS = (Why.GAP, Why.UNFILLED)  # one slip makes both
 _TOLD_APART = 2  # kinds
+_EACH_ITS_OWN = say("各有各的反常，单看哪一种都不改变结果")
 _KINDS = {  # what such ballots are, and which slip looks the same
     Why.OVERVOTED: (say("多选了一人，按无效票计"), None),
     Why.UNDERVOTED: (say("每格都有符号，却少选了一人"), None),
@@ -93,7 +94,9 @@ def _odd_ballots(result: ContestResult, numbered: Container[str], *, whole: bool
         what, slip = _KINDS[why]
         deciding[why,] = say("{what}：{slip}，也是这个样子", what=what, slip=slip) if slip else what
     elif not deciding and _concerned(result, together := (*_KINDS, Why.UNTYPED)):
-        deciding[together] = say("各有各的反常，单看哪一种都不改变结果")
+        deciding[together] = _EACH_ITS_OWN
+    elif not deciding and all(pile.name not in numbered for pile in result.piles):
+        yield from islice(_with_other_slips(result, None if whole else _HANDFUL), 1)
     if deciding:
         names = tuple(sorted({name for kinds in deciding for name in _concerned(result, kinds)}))
         # The oddest have a question of their own, which is asked only where they decide alone.
@@ -107,15 +110,23 @@ def _odd_ballots(result: ContestResult, numbered: Container[str], *, whole: bool
         yield _first_these(result, reduce(lambda one, then: say("{first}；{then}", first=one, then=then), parts), names)
 
 
+def _with_other_slips(result: ContestResult, most: int | None) -> Iterator[Message]:
+    """Yield the odd ballots that decide only with those that are asked about elsewhere, or with the doubtful ones."""
+    kinds = (*_KINDS, Why.UNTYPED, *ASKED_ALONE)
+    for with_doubts, word in ((False, _EACH_ITS_OWN), (True, say("有些反常，连同存疑的票才改变结果"))):
+        if names := only_together(result, kinds, with_doubts=with_doubts):
+            ballots = say("{text}，{word}", text=_some(result, kinds, most, names), word=word)
+            yield _first_these(result, ballots, names)
+
+
 def _concerned(result: ContestResult, kinds: Sequence[Why]) -> tuple[str, ...]:
     """Return whose election hangs on the ballots of some kinds, if these are few."""
     found = withholding(result, kinds)
     present = {one.why for one in found}
     if result.count is None or not 0 < len(found) <= LOOKED_UP or (kinds[1:] and len(present) < 2):
         return ()
-    gains = at_most(found)
-    if contrary := present == {Why.CONTRARY}:
-        gains = Counter({who: 2 * gains[who] - len(found) for who in range(len(result.contest.candidates))})
+    contrary = present == {Why.CONTRARY}
+    gains = turned_round(result, found) if contrary else at_most(found)
     votes = votes_of(result.count)
     runs = _in_runs(withholding(result, _WITH_BLANKS))
     slid = 0 if runs.isdisjoint(found) else len(runs)  # such rows take from one what they give to the next
@@ -136,14 +147,16 @@ def _oddness(ballot: Withholding, contest: Contest) -> int:
     return 1 if ballot.why == Why.SPOILT else max(len(ballot.would) - usual, 1)
 
 
-def _some(result: ContestResult, kinds: Sequence[Why], most: int | None) -> Message | tuple[Message, ...]:
+def _some(
+    result: ContestResult, kinds: Sequence[Why], most: int | None, names: Sequence[str] = ()
+) -> Message | tuple[Message, ...]:
     """Name the ballots of some kinds; of more than people will fetch, first runs of them, then the oddest of those
     that bear on whoever is concerned."""
     ballots = withholding(result, kinds)
     every = (*_numbers(result, ballots),)
     if most is None or sum(str(one).count("、") + 1 for one in every) <= most:
         return every
-    names = _concerned(result, kinds)
+    names = names or _concerned(result, kinds)
     people = {*names, *(at for at, who in enumerate(result.contest.candidates) if who.name in names)}
     runs = _in_runs(withholding(result, _KINDS))
     ranks = {one: (one not in runs, people.isdisjoint(one.might), -_oddness(one, result.contest)) for one in ballots}

@@ -51,6 +51,12 @@ def at_most(ballots: Iterable[Withholding]) -> Votes:
     return Counter(who for one in ballots for who in one.might)
 
 
+def turned_round(result: ContestResult, ballots: Sequence[Withholding]) -> Votes:
+    """Return what each candidate gains or loses if some ballots approve whom they oppose, and nobody else."""
+    gains = at_most(ballots)
+    return Counter({who: 2 * gains[who] - len(ballots) for who in range(len(result.contest.candidates))})
+
+
 def hanging_on(result: ContestResult, votes: Votes, ballots: Sequence[Withholding]) -> tuple[str, ...]:
     """Return whose election changes if any of some ballots count. Somebody gains most on a rival by those that might
     approve the one and would not the other."""

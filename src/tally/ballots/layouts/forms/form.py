@@ -38,7 +38,8 @@ from tally.ballots.layouts.layout import (
 )
 from tally.ballots.layouts.lists.asked_for import asked_for
 from tally.ballots.layouts.lists.crossed_out import oddly_asked, unclear
-from tally.ballots.layouts.lists.names import Lists, headings_of_names, spread
+from tally.ballots.layouts.lists.names import headings_of_names
+from tally.ballots.layouts.lists.spread import Lists, spread
 from tally.ballots.next_table import other_headings
 from tally.ballots.not_void import without_noes
 from tally.ballots.unfollowed.unread_columns import for_other_ends, unread_questions, unused_columns

@@ -21,7 +21,7 @@ from tally.ballots.layouts.layout import (
     keys_of,
     last_filled,
 )
-from tally.ballots.layouts.lists.names import no_approvals
+from tally.ballots.layouts.lists.spread import no_approvals
 from tally.ballots.singled_out import names_put_out
 from tally.ballots.suspicion import suspicious
 from tally.domain.legend import Legend, Mark, fold

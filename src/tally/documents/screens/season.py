@@ -9,8 +9,9 @@ from tally.documents.layout import grid, headed
 from tally.documents.printed_sheets import rule
 from tally.documents.workbooks import fit, workbook_bytes
 from tally.domain.message import Message, Translate, say
+from tally.records.seasons.line import Line
 from tally.records.seasons.make_up import MakeUp
-from tally.records.seasons.season import Line, Season
+from tally.records.seasons.season import Season
 from tally.sheets.arrow_columns import texts, whole_numbers
 
 HEADINGS: Mapping[str, Message] = {

@@ -98,7 +98,7 @@ def read_ballot_file(
     A sheet is that of the contest whose office or id is its name; where no sheet of the file is so named, of the
     contest whose candidates it names, which is said (T320). Problems besides those of single sheets: T353 a file
     without a sheet of any contest, T354 a sheet that is not there, T317 a hidden sheet, T321 a sheet that looks like
-    ballots beside sheets with names, T324 formulas whose stored results were read.
+    ballots beside sheets with names, T324 formulas whose stored results were read, T872 a file with nothing in it.
     """
     shown = shown_path(target.file, election.folder)
     if target.file.suffix.lower() in COLUMNAR:
@@ -159,6 +159,8 @@ def read_workbook(
         if entry or not errors_among(aside):
             reading.problems += mixed or [_nothing_here(shown, strange, election)]
         reading.refused.update(contest.id for contest in election.contests)
+    elif reading.aside and not (reading.known or reading.refused or beside or reading.figures or target.area):
+        reading.problems += [] if any(grid.rows for grid in reading.aside) else [_nothing_in_it(shown, target.sheet)]
     reading.problems += [_left_out(shown, name) for name in strange if reading.known]
     reading.piles, summed = without_sums(reading.piles, election.contests)
     reading.problems += summed
@@ -346,6 +348,12 @@ def _nothing_here(shown: str, names: Sequence[str], election: Election) -> Probl
     found = say("没有哪张工作表的名称是所选职务，也看不出是谁的选票：{sheets}", sheets=tuple(names))
     remedy = say("不是选票的文件不要给出；把装选票的工作表改名为 {offices}；{headed}", offices=offices, headed=headed)
     return error("T353", shown, found, remedy)
+
+
+def _nothing_in_it(shown: str, sheet: str | None) -> Problem:
+    found = say("这份录入表里一张票也没有") if sheet else say("这个文件的格子都是空的，一张票也没有")
+    remedy = say("可能是没有保存、拿错了文件，或只贴着照片：找来录好的那一份，一起计票；是多余的空表，移走它")
+    return warning("T872", place(shown, sheet or ""), found, remedy)
 
 
 def _left_out(shown: str, name: str) -> Problem:

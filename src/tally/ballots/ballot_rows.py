@@ -7,7 +7,7 @@ from collections.abc import Sequence
 import numpy as np
 
 from tally.ballots.about_candidates import is_about
-from tally.ballots.ballot_columns import BALLOT_COLUMNS
+from tally.ballots.ballot_columns import BALLOT_COLUMNS, times_of
 from tally.ballots.ballot_numbers import in_short, number_key, unlike_numbers
 from tally.ballots.foot import above_strange_foot, without_foot
 from tally.ballots.headings import (
@@ -41,6 +41,8 @@ def ballot_rows(grid: Grid, headings: Headings, blank: Flags, *, stretch: bool) 
     last = max(last, max((row for row, column in grid.flaws if column in headings.read), default=0))
     rows = np.arange(_below_headings(grid, headings), last + 1, dtype=np.int64)
     rows, said = without_foot(grid, rows, headings.number, (*headings.candidates, *headings.names.values()))
+    if (heap := _blank_heap(grid, headings, rows)) is not None:
+        rows, said = np.append(rows, heap), [one for one in said if one.place != grid.place(heap)]
     while len(rows) and is_about(grid, int(rows[0]), headings.candidates):
         said.append(info("T318", grid.place(int(rows[0])), say("这一行是候选人的情况，没有当作选票")))
         rows = rows[1:]
@@ -52,6 +54,17 @@ def ballot_rows(grid: Grid, headings: Headings, blank: Flags, *, stretch: bool) 
     if flawed:
         held |= np.isin(rows, flawed)
     return rows[: np.flatnonzero(held)[-1] + 1] if held.any() else rows[:0], said
+
+
+def _blank_heap(grid: Grid, headings: Headings, rows: Rows) -> int | None:
+    """Return the row right below the ballots if it has 空白票 under 备注 and a number under 张数, as blank ballots are
+    typed. It reads like a figure of the count, and is one where others were typed above it."""
+    remark, times = headings.remark, headings.of_ballot.get("times")
+    if remark is None or times is None or headings.number is not None or not len(rows):
+        return None
+    row, blank = int(rows[-1]) + 1, grid.told(says_blank)[grid.codes[remark]]
+    heap = row < grid.rows and blank[row] and not blank[rows].any() and (times_of(grid.text(row, times)) or 0) > 0
+    return row if heap else None
 
 
 def _below_headings(grid: Grid, headings: Headings) -> int:

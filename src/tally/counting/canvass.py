@@ -161,10 +161,13 @@ def canvass_counts(
     book = rule_book(election)
     problems = [*remarks, *preconditions(election)]
     already_void, results = void_before_counting(election), []
+    empty = {
+        one.place for one in problems if one.code == "T872" and " › " not in one.place
+    }  # given, and without a pile
     for contest in election.contests:
         counted = None if contest.id in already_void else tuple(piles.get(contest.id, ()))
         others = {pile.name.partition(" › ")[0] for key, own in piles.items() if key != contest.id for pile in own}
-        result, found = _contest_result(election, book, contest, counted, unused, others)
+        result, found = _contest_result(election, book, contest, counted, unused, others | empty)
         problems += found
         results.append(result)
     said = refuse(said_above(lacking_alike(problems)))

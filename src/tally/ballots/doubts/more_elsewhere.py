@@ -12,6 +12,7 @@ from itertools import islice, product
 from tally.ballots.by_hand.figures import noted_for_each
 from tally.ballots.by_hand.labels import VOTES, WITHHELD, is_other_list
 from tally.ballots.by_hand.results import approvals, teams_among
+from tally.ballots.doubts.sister_sheets import called_like_the_piles
 from tally.ballots.layouts.tallies.team_names import is_sum
 from tally.ballots.layouts.tallies.titled_teams import team_in_title
 from tally.ballots.other_team import ANOTHER_BOX, not_added, not_counted, team_called, teams_named
@@ -55,7 +56,8 @@ def more_elsewhere(
         if len(named := teams_named(grid.sheet) or teams_named(grid.text(0, 0))) == 1 and named.isdisjoint(typed):
             yield not_counted(grid, named.pop())
     boxes = [grid for grid in aside if ANOTHER_BOX.search(grid.sheet) or _goes_on(grid)]
-    yield from _other_boxes(boxes, piles, election)
+    said = [*_other_boxes(boxes, piles, election)]
+    yield from said or called_like_the_piles(aside, piles)
     yield from islice(_sums_of_more([grid for grid in aside if is_sum(grid.sheet)], election), 1)
 
 

@@ -101,7 +101,9 @@ def on_screen(contests: Sequence[ContestInDoubt], translate: Translate, *, whole
     blocks = []
     for contest in contests:
         verdict = (
-            say("可能改变当选结果") if contest.result.could_change else say("存疑之处无论怎样裁定都不改变当选结果")
+            say("可能改变当选结果")
+            if contest.result.could_change
+            else say("存疑之处无论怎样裁定都不改变当选结果（整张票认定为无效的另算）")
         )
         head = say(
             "【{office}】待裁定{ballots}张，{verdict}",

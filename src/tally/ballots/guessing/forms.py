@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import re
+from collections import Counter
+from collections.abc import Iterable, Iterator
 
 from tally.ballots.ballot_columns import ballot_column
 from tally.ballots.form_headings import A_NUMBER, AFTER_A_NUMBER, UNANSWERED, noted_columns, question_number
@@ -23,8 +25,10 @@ from tally.ballots.layouts.layout import WITHIN, kind_of
 from tally.ballots.layouts.lists.listed_names import names_in
 from tally.ballots.layouts.office_titles import OFFICE
 from tally.domain.election import Contest
+from tally.domain.message import say
+from tally.domain.problem import Problem, error, refuse
 from tally.domain.regex import regex
-from tally.names.normalise import ASKED
+from tally.names.normalise import ADDED, ASKED
 from tally.names.titles import is_likely_name
 from tally.sheets.annotations import is_total
 from tally.sheets.grid import Grid
@@ -115,9 +119,21 @@ def of_form(grid: Grid) -> tuple[Contest, ...]:
         people = [] if column in noted or kind_of(question) or "另选" in question else names_in(cells)
         chosen = not cells <= {"", *people} or re.search("候选人|委员|书记|赞成", question)  # several names, or one
         if chosen and 2 * sum(map(is_a_name, people)) > len(people):
+            refuse(_lettered_twice(grid.place(0, column), people))
             office = re.search("[党纪]工?委委员", question) or re.search(OFFICE, question)
             untitled = question.strip() if noted else grid.sheet or grid.file
             if found and re.search("(不赞成|不同意|反对|弃权)的", question):  # it goes on from the question before
                 untitled = [*found][-1]
             found.setdefault(office[0] if office else untitled, []).extend(people)
     return tuple(contest for office, people in found.items() for contest in contest_of(office, people))
+
+
+def _lettered_twice(where: str, options: Iterable[str]) -> Iterator[Problem]:
+    """Refuse two options of one name (T332): without their letters they would be added up. A form that shuffles its
+    options has several names behind each letter."""
+    lettered = {(said[0].strip(), text[said.end() :].strip()) for text in options if (said := ADDED.match(text))}
+    times = Counter(name for _, name in lettered)
+    for name in sorted(name for name in times if times[name] > 1) if len(dict(lettered)) == len(lettered) else ():
+        one, other, *_ = sorted(letter + own for letter, own in lettered if own == name)
+        found = say("“{one}”和“{other}”两个选项同名，会读作同一个人", one=one, other=other)
+        yield error("T332", where, found, say("用查找替换，在两个姓名后面的括号里各写上区分（单位、村名）"))

@@ -16,6 +16,7 @@ from tally.ballots.headings import HINTS, NEVER_READ, folded, is_write_in
 from tally.ballots.layouts.layout import kind_of
 from tally.ballots.layouts.tallies.number_labels import is_label
 from tally.ballots.layouts.tallies.tally_blocks import blocks_of
+from tally.ballots.layouts.three_headings import heading_lines
 from tally.ballots.notes.unused import KEPT, Unused, as_notes, both_ends, quoted_line, texts_of
 from tally.ballots.remarks import BLANK_BALLOT, Pile
 from tally.ballots.rulings.rulings_file import COLUMNS, PICTURE
@@ -111,6 +112,9 @@ def lines_read(grid: Grid, pile: Pile) -> tuple[Flags, Flags]:
     cells = (pile.cells[0], own) if pile.batch.origin is None else tuple(places[own] for places in pile.cells)
     for flags, places, first in zip(found, cells, grid.cell_of(0, 0), strict=True):
         flags[places[(places >= first) & (places < first + len(flags))] - first] = True
+    if pile.batch.origin is not None and (lines := heading_lines(grid)):  # a column 弃权 may have nothing but noughts
+        read = {name for name, flag in zip(lines.names, found[1], strict=True) if name and flag}
+        found[1][[at for at, name in enumerate(lines.names) if name in read and lines.kinds[at]]] = True
     return found
 
 

@@ -192,7 +192,7 @@ def seats_unused(canvass: Canvass) -> Iterator[Problem]:
     remedy = say("对照选票上印的应选人数，核对名额；再看录入的是不是划掉的人")
     for result in canvass.results:
         contest, seats = result.contest, result.contest.seats
-        if result.count is None or not 1 < seats < len(contest.candidates) or approvals_left_out(canvass, result):
+        if result.count is None or not 1 < seats <= len(contest.candidates) or approvals_left_out(canvass, result):
             continue
         known = [pile for pile in result.piles if pile.full is not None]
         seen, full = sum(pile.count.ballots for pile in known), sum(pile.full or 0 for pile in known)

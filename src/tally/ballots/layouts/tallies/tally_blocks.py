@@ -10,6 +10,7 @@ import numpy as np
 
 from tally.ballots.headings import folded
 from tally.ballots.layouts.layout import kind_of
+from tally.ballots.layouts.tallies.gaps import only_a_gap
 from tally.ballots.layouts.tallies.number_labels import NUMBERS, number_said
 from tally.ballots.layouts.tallies.team_names import names_a_team, team_above, team_beside, teams_abreast
 from tally.domain.frozen import frozen
@@ -88,7 +89,7 @@ def blocks_of(grid: Grid) -> list[Block]:
         raise Problems([too_many_piles(grid.place())])
     if any(len(groups) > MOST_ABREAST for _, groups in heads):
         raise Problems([too_many_abreast(grid.place())])
-    ends = [max(_last(grid, row, at) for at in {groups[0]["person"], groups[-1]["person"]}) for row, groups in heads]
+    ends = [max(_last(grid, row, group) for group in (groups[0], *groups[1:][-1:])) for row, groups in heads]
     blocks: list[Block] = []
     for at, (row, groups) in enumerate(heads):
         top = ends[at - 1] if at else 0
@@ -220,11 +221,14 @@ def _begin(grid: Grid, row: int, first: int, leftmost: int) -> int:
     return first
 
 
-def _last(grid: Grid, row: int, person: int) -> int:
+def _last(grid: Grid, row: int, columns: Mapping[str, int]) -> int:
+    person = columns["person"]
     for line in range(row + 1, grid.rows):
         texts = grid.row_texts(line)
         if not any(text.strip() for text in texts):
-            if line + 1 == grid.rows or not _heads_write_ins(grid.row_texts(line + 1), person):
+            if line + 1 == grid.rows or not (
+                _heads_write_ins(grid.row_texts(line + 1), person) or only_a_gap(grid, row, line, columns)
+            ):
                 return line
         elif _heads_write_ins(grid.row_texts(line - 1), person) and votes_column(texts) and not _head(grid, line):
             continue  # 姓名 | 得票数

@@ -1,0 +1,62 @@
+"""Tables that seem to end, or to begin again, where they do not; and two people who seem to be one."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from building import a_folder, a_workbook
+from running import tally
+
+VOTES = {"王小满": 58, "周谷雨": 50, "马立春": 33, "何秋分": 39}
+HEAD = [("收回选票", 60, "有效票", 60, "无效票", 0), ("候选人姓名", "赞成", "不赞成", "弃权")]
+LINES = [(name, votes, 60 - votes, 0) for name, votes in VOTES.items()]
+
+
+def approvals(folder: Path, *options: object) -> dict[str, int]:
+    run = tally("count", "票.xlsx", *options, "--json", cwd=folder)
+    assert run.status == 0, run.err
+    return {who["name"]: who["approve"] for who in run.json["contests"][0]["candidates"]}
+
+
+@pytest.mark.parametrize(("after", "empty"), [(1, 1), (3, 1), (3, 2)])
+@pytest.mark.parametrize("trial", [True, False])
+def test_empty_rows_among_the_candidates_of_a_tally_sheet(after: int, empty: int, trial: bool, tmp_path: Path) -> None:
+    if not trial:
+        a_folder(tmp_path, names=[*VOTES], present=60)
+    a_workbook(tmp_path / "票.xlsx", {"党委委员": [*HEAD, *LINES[:after], *[()] * empty, *LINES[after:]]})
+    assert approvals(tmp_path, *("--seats", 3) * trial) == VOTES
+
+
+def test_somebody_written_in_below_an_empty_row_is_no_candidate(tmp_path: Path) -> None:
+    a_workbook(tmp_path / "票.xlsx", {"党委委员": [*HEAD, *LINES, (), ("钱夏至", 3, 0, 0)]})
+    run = tally("count", "票.xlsx", "--seats", 3, cwd=tmp_path)
+    assert ("候选人4名" in run.out, "T887" in run.err) == (True, True)
+
+
+def test_ones_and_noughts_under_each_answer_where_nobody_abstains(tmp_path: Path) -> None:
+    ballots = ["○○○×", "○○×○", "○×○○", "○○○×", "○○○×"] * 2
+    answers = ("票号", *(text for answer in ("赞成", "不赞成", "弃权") for text in (answer, "", "", "")))
+    rows = [(at, *(int(mark == sign) for sign in "○×_" for mark in one)) for at, one in enumerate(ballots, start=1)]
+    a_folder(tmp_path, names=[*VOTES])
+    a_workbook(tmp_path / "票.xlsx", {"党委委员": [answers, ("", *[*VOTES] * 3), *rows]})
+    assert approvals(tmp_path) == dict(zip(VOTES, (10, 8, 8, 4), strict=True))
+    assert "另外写着" not in tally("count", "票.xlsx", cwd=tmp_path).out
+
+
+@pytest.mark.parametrize(("third", "fourth", "status"), [("王伟", "王伟", 1), ("王伟（东村）", "王伟（西村）", 0)])
+def test_two_options_of_a_form_with_one_name(third: str, fourth: str, status: int, tmp_path: Path) -> None:
+    last = [f"C.{third}", f"D.{fourth}", f"C.{third}"] * 4
+    rows = [(at, f"2026/11/20 10:00:{at:02}", f"A.王小满┋B.周谷雨┋{one}") for at, one in enumerate(last, start=1)]
+    a_workbook(tmp_path / "票.xlsx", {"Sheet1": [("序号", "提交答卷时间", "1、党委委员"), *rows]})
+    run = tally("count", "票.xlsx", "--seats", 3, cwd=tmp_path)
+    assert (run.status, "两个选项同名" in run.err, "候选人4名" in run.out) == (status, status == 1, status == 0), (
+        run.err
+    )
+
+
+def test_the_number_of_candidates_given_for_the_seats(tmp_path: Path) -> None:
+    rows = [(at, *("○○○×", "○○×○", "○×○○")[at * at % 7 % 3]) for at in range(1, 41)]
+    a_workbook(tmp_path / "票.xlsx", {"党委委员": [("票号", *VOTES), *rows]})
+    assert "T856" in tally("count", "票.xlsx", "--seats", 4, cwd=tmp_path).err

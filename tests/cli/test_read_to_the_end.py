@@ -29,8 +29,9 @@ def test_empty_rows_among_the_candidates_of_a_tally_sheet(after: int, empty: int
     assert approvals(tmp_path, *("--seats", 3) * trial) == VOTES
 
 
-def test_somebody_written_in_below_an_empty_row_is_no_candidate(tmp_path: Path) -> None:
-    a_workbook(tmp_path / "票.xlsx", {"党委委员": [*HEAD, *LINES, (), ("钱夏至", 3, 0, 0)]})
+@pytest.mark.parametrize("figures", [(3, 0, 0), (50,)])
+def test_somebody_written_in_below_an_empty_row_is_no_candidate(figures: tuple[int, ...], tmp_path: Path) -> None:
+    a_workbook(tmp_path / "票.xlsx", {"党委委员": [*HEAD, *LINES, (), ("钱夏至", *figures)]})
     run = tally("count", "票.xlsx", "--seats", 3, cwd=tmp_path)
     assert ("候选人4名" in run.out, "T887" in run.err) == (True, True)
 

@@ -9,7 +9,7 @@ from tally.names.titles import is_likely_name
 from tally.sheets.grid import Grid
 
 _WIDEST = 3  # empty rows
-_MOST = 200  # rows above a gap
+_MOST = 64  # rows above a gap
 _FIGURES = ("approve", "oppose", "abstain")
 
 
@@ -22,7 +22,7 @@ def only_a_gap(grid: Grid, heading: int, empty: int, columns: Mapping[str, int])
         return sum(map(int, texts)) if all(text.isdecimal() and len(text) < 10 for text in texts) else 0
 
     below = (row for row in range(empty + 1, grid.rows)[:_WIDEST] if any(map(str.strip, grid.row_texts(row))))
-    if (row := next(below, None)) is None or empty - heading > _MOST:
+    if (row := next(below, None)) is None or empty - heading > _MOST or not grid.text(row, columns["oppose"]).strip():
         return False
     above = {name_key(grid.text(at, columns["person"])): ballots(at) for at in range(heading + 1, empty)}
     name = name_key(grid.text(row, columns["person"]))

@@ -72,3 +72,26 @@ def test_blank_ballots_as_the_last_heap(typed_above: bool, ballots: int, tmp_pat
     heaps = [(*"○○○×", "", 30), *[(*blank, 3)] * typed_above, (*"○○×○", "", 20), (*blank, 3 if typed_above else 4)]
     a_workbook(tmp_path / "票.xlsx", {"党委委员": [(*NAMES, "备注", "张数"), *heaps]})
     assert f"选票{ballots}张" in tally("count", "票.xlsx", *TRIAL, cwd=tmp_path).out
+
+
+@pytest.mark.parametrize(
+    ("size", "votes", "asked"),
+    [
+        (28, (28, 28, 2, 26), True),
+        (30, (30, 30, 10, 20), True),
+        (28, (28, 28, 26, 2), False),
+        (30, (30, 30, 11, 19), False),
+    ],
+    ids=["another size", "the same size", "decides nothing", "a count by hand of one that was typed"],
+)
+def test_a_team_s_tally_sheet_beside_the_files_given(
+    size: int, votes: Sequence[int], asked: bool, tmp_path: Path
+) -> None:
+    piles = {"东片": ["○○○×"] * 12 + ["○○×○"] * 18, "西片": ["○○○×"] * 22 + ["○○×○"] * 8}
+    for at, (name, pile) in enumerate(piles.items()):
+        a_workbook(tmp_path / f"{name}.xlsx", {"党委委员": ballot_rows(Random(at).sample(pile, 30), ("票号", *NAMES))})
+    lines = [(name, got, size - got, 0) for name, got in zip(NAMES, votes, strict=True)]
+    sheet = [("领回", size), ("有效", size), ("无效", 0), ("候选人姓名", "赞成", "不赞成", "弃权"), *lines]
+    a_workbook(tmp_path / "机关.xlsx", {"党委委员": sheet})
+    said = tally("count", "东片.xlsx", "西片.xlsx", *TRIAL, cwd=tmp_path).err
+    assert ("T873  机关.xlsx" in said) == asked, said

@@ -49,25 +49,30 @@ def each_team_once(parts: Iterable[Part], collected: int) -> list[Part]:
 
 def nearest(pile: PileCount, counted: Sequence[PileCount]) -> PileCount | None:
     """Return the pile counted that a team's figures seem to be of: it has as many ballots, and the most like votes."""
-
-    def apart(other: PileCount) -> int:
-        both = zip(pile.count.candidates, other.count.candidates, strict=True)
-        return sum(abs(one.approve - two.approve) for one, two in both)
-
     alike = [other for other in counted if other.read == pile.read and not pile.seen]
     named = [other for other in alike if {*teams_named(other.name)} & {*teams_named(pile.team or pile.name)}]
-    return min(named or alike, key=apart, default=None)
+    return min(named or alike, key=lambda other: _apart(pile, other), default=None)
+
+
+def is_close(pile: PileCount, other: PileCount) -> bool:
+    """Whether two piles differ by no more votes than two counts of the same ballots may: one in eight ballots."""
+    return 8 * _apart(pile, other) <= pile.read
+
+
+def _apart(pile: PileCount, other: PileCount) -> int:
+    both = zip(pile.count.candidates, other.count.candidates, strict=True)
+    return sum(abs(one.approve - two.approve) for one, two in both)
 
 
 def may_be_further(pile: PileCount, counted: Sequence[PileCount]) -> bool:
-    """Whether a few ballots of no team, or those of a team that was not counted, cannot be looked for among those
-    counted: one side has figures only."""
+    """Whether a few ballots of no team, a pile about as large as others, or those of a team that was not counted,
+    cannot be looked for among those counted: one side has figures only."""
     unlike = not pile.seen or not any(other.seen for other in counted)
     few = 4 * pile.read <= sum(other.read for other in counted)
     teams, known = teams_named(pile.team or pile.name), [teams_named(other.team or other.name) for other in counted]
     if any(kind == "组" for _, kind in teams):
         return unlike and all(known) and all(map(teams.isdisjoint, known))
-    return unlike and few
+    return unlike and (few or (len(counted) > 1 and 4 * pile.read <= 5 * max(other.read for other in counted)))
 
 
 def is_among(pile: PileCount, counted: Sequence[PileCount]) -> bool:

@@ -41,6 +41,7 @@ from tally.records.beside.parts import (
     each_team_once,
     is_a_version,
     is_among,
+    is_close,
     may_be_further,
     nearest,
     recorded_piles,
@@ -227,10 +228,15 @@ class _Count:
             return
         for shown, pile in teams:
             further = may_be_further(pile, counted)
-            if own := None if further and teams_named(pile.team or pile.name) else nearest(pile, counted):
-                others = (other for other in counted if other is not own)
-                yield from self._elects(kept, self._total(kept, (pile, *others)), shown)
-            elif further and any(self._elects(kept, self._total(kept, (pile, *counted)), shown)):
+            own = None if further and teams_named(pile.team or pile.name) else nearest(pile, counted)
+            instead = (pile, *(other for other in counted if other is not own))
+            if own and (said := [*self._elects(kept, self._total(kept, instead), shown)]):
+                yield from said
+            elif (
+                further
+                and not (own and is_close(pile, own))
+                and any(self._elects(kept, self._total(kept, (pile, *counted)), shown))
+            ):
                 yield warning("T873", shown, say("这里的票如果还没有计入，加上以后当选的人不同"), _REMEDY)
 
     def against_the_hand_counts(self) -> Iterator[Problem]:

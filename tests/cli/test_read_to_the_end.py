@@ -61,3 +61,14 @@ def test_the_number_of_candidates_given_for_the_seats(tmp_path: Path) -> None:
     rows = [(at, *("○○○×", "○○×○", "○×○○")[at * at % 7 % 3]) for at in range(1, 41)]
     a_workbook(tmp_path / "票.xlsx", {"党委委员": [("票号", *VOTES), *rows]})
     assert "T856" in tally("count", "票.xlsx", "--seats", 4, cwd=tmp_path).err
+
+
+def test_a_matrix_question_whose_number_stands_before_every_name(tmp_path: Path) -> None:
+    first, *others = VOTES
+    headings = ("序号", "提交答卷时间", f"1、党委委员—{first}", *(f"1、{name}" for name in others))
+    rows = [
+        (at, f"2026/11/20 10:00:{at:02}", "赞成", "赞成", *("赞成", "不赞成")[:: 1 if at % 4 else -1])
+        for at in range(1, 13)
+    ]
+    a_workbook(tmp_path / "票.xlsx", {"Sheet1": [headings, *rows]})
+    assert approvals(tmp_path, "--seats", 3) == dict(zip(VOTES, (12, 12, 9, 3), strict=True))

@@ -57,7 +57,7 @@ def of_options(grid: Grid) -> tuple[Contest, ...]:
             own += (*retyped, _closed(option[2]))
             retyped = []
         elif matrix and is_a_name(text) and may_be_person(text) and _is_answered_in_signs(grid, column):
-            matrix.append(text)
+            matrix.append(ADDED.sub("", text))
         elif is_likely_name(text) and may_be_person(text) and all(map(is_sign, {*grid.column_texts(column, 1)})):
             retyped.append(text)
             bare.add(text)

@@ -32,7 +32,7 @@ def spare_crosses(result: ContestResult) -> Iterator[Message]:
         if spare >= _MANY and 3 * spare >= whole.valid:
             yield say(
                 "看几张没有选满的原票：{office}的不赞成，除去差额和另选的，还多{count}票。"
-                "要是漏录了另选他人或一名候选人，或有一列误填了不赞成，当选的就可能不同。",
+                "要是漏录了另选他人或一名候选人，或有一列误填了不赞成，或应选名额写多了，当选的就可能不同。",
                 office=contest.office,
                 count=spare,
             )

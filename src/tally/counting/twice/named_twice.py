@@ -28,6 +28,8 @@ _OF_THE_SAME = regex(
 _AGAIN = regex(_ONCE_MORE)
 _A_BOX = regex("流动|分会场")
 _OF_MORE = regex(r"[续补二三四五六七八九乙丙丁下\d]|流动|分会场|新?村$")  # further ballots under the same name
+_A_PLACE = regex(r"(\w{1,8}?(?:村|社区|片区?|代表团|支部))(\w{0,6})")
+_A_TIME = regex(r"\d{4}|\d\d?[点时](半|\d\d分?)?")
 _ENDING = regex(r"\.[a-z]{2,7}$")
 _NEAR = 4  # approvals: two ballots that were corrected
 _MOST = 16  # piles that one is compared with; more are named by a program
@@ -50,9 +52,13 @@ def named_twice(contest: Contest, piles: Sequence[PileCount]) -> Iterator[tuple[
         earlier = (one for one in named if (own and _steps(one.name, contest) == steps) or _are_near(one, pile))
         recounts = (one for one in alike[:_MOST] if _is_its_recount(pile, one))
         shorter = (one for one in others if len(piles) <= _MOST and _is_its_later_word(pile, one))
-        if first := next((one for one in chain(earlier, recounts, shorter) if not _numbered_apart(one, pile)), None):
+        of_its_place = known[place] if (place := _place(steps)) and not team else []
+        namesakes = (one for one in of_its_place[:_MOST] if _are_near(one, pile))
+        found = chain(earlier, recounts, shorter, namesakes)
+        if first := next((one for one in found if not _numbered_apart(one, pile)), None):
             yield first, pile
         alike.append(pile)
+        of_its_place.append(pile)
 
 
 def _steps(name: str, contest: Contest) -> tuple[str, ...]:
@@ -66,6 +72,16 @@ def _steps(name: str, contest: Contest) -> tuple[str, ...]:
 def _team(steps: Sequence[str], pile: PileCount) -> frozenset[tuple[int, str]]:
     """Return the team that a pile is called after or, failing that, that its title names."""
     return frozenset(teams_named("/".join(steps)) or teams_named(pile.team))
+
+
+def _place(steps: Sequence[str]) -> str:
+    """Return the part of the hall that a pile is called after, in whatever folder, with a typist or a time behind.
+
+    >>> [_place(steps) for steps in (("甲", "东片"), ("东片小王",), ("东片1040",), ("东片2",), ("东片", "机关"))]
+    ['东片', '东片', '东片', '', '']
+    """
+    said = _A_PLACE.fullmatch(next((step for step in reversed(steps) if not step.startswith("Sheet")), ""))
+    return said[1] if said and not _OF_MORE.search(_A_TIME.sub("", said[2])) else ""
 
 
 def _are_near(one: PileCount, other: PileCount) -> bool:

@@ -142,15 +142,16 @@ def _with_names(sentence: Message, contest: Contest) -> Message:
 
 
 def _doubts(election: Election, book: RuleBook) -> Iterator[Problem]:
-    """Yield what speaks against the list whose margin is proved: other files, the roster, changes not saved."""
+    """Yield what speaks against the list whose margin is proved: other files, the roster, the rules, a lock."""
     from tally.folder.set_apart import gone_by_the_list
     from tally.records.beside.other_candidates import margin_in_doubt
 
     yield from (*margin_in_doubt(election), *gone_by_the_list(election))
-    if election.roster:
+    if election.roster or election.unit.endswith((*book.not_for_units,)):  # another book asks another margin
         from tally.rules.checks.run import run
 
-        yield from (one.problem() for one in run(election, book, after=False, only=("E1",)) if one.code == "T279")
+        found = run(election, book, after=False, only=("E1", "scope"))
+        yield from (one.problem() for one in found if one.code in ("T279", "T434"))
     if any(election.folder.glob("*~*")):
         from tally.records.beside.superseded import unsaved
 

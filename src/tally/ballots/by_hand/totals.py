@@ -132,7 +132,12 @@ def _otherwise(noted: Noted, readings: Sequence[tuple[str, Figures]], contest: C
     found = say("这里{name}是{noted}票，录入的是{typed}票", **figures)
     if kind == "oppose":
         found = say("这里{name}不赞成的是{noted}票，录入的是{typed}票", **figures)
-    return warning("T857", noted.place, found, say("对照选票，查找漏录、多录或录错的票；是合计错了的，改正它"))
+    remedy = say("对照选票，查找漏录、多录或录错的票；是合计错了的，改正它")
+    if kind == "approve" and 4 * sum(noted.figures) < 3 * typed.sum():
+        remedy = say(
+            "这些数没有加进得票：是另一摞票的，移到另一个文件，一起计票；是这些票的合计的，对照选票查找多录、录错的票"
+        )
+    return warning("T857", noted.place, found, remedy)
 
 
 def _is_of_another_vote(noted: Noted, whole: Count) -> bool:

@@ -137,7 +137,7 @@ def not_counted(
     """
     problems = superseded(record, election.folder, election, told)
     known = (*told, *(file["path"] for file in record["inputs"]), *(one.place.partition(" › ")[0] for one in problems))
-    notes = [*notes_beside(record, election.folder)] if "contests" in record else []
+    notes = [*notes_beside(record, election.folder, outside=bool(election.title))] if "contests" in record else []
     quoted = {note.place for note in notes}
     texts = unread_texts(election, known, piles := cache(lambda: piles_of(record, election)))
     problems += (one for one in texts if one.code != "T889" or one.place not in quoted)

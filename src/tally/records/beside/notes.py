@@ -29,6 +29,7 @@ from tally.names.normalise import name_key
 from tally.records.beside.other_candidates import A_LIST, OF_OTHERS, is_against, short_lines
 from tally.records.beside.unused_ballots import MOST_FILES
 from tally.records.beside.workbooks import MOST_BYTES
+from tally.records.vote_chain import seen_from
 from tally.sheets.grid import Grid
 from tally.sheets.table import Flaw
 from tally.sheets.workbook import open_workbook
@@ -41,17 +42,18 @@ _A_ROSTER = regex(r"(roster|(?!.*候选).*名册).*\.xls.?")
 _NOT_TO_COUNT = regex(r"\d号.{0,20}(不算|不计|作废|无效|废票)")
 
 
-def notes_beside(record: Mapping[str, Any], folder: Path) -> Iterator[Problem]:
+def notes_beside(record: Mapping[str, Any], folder: Path, *, outside: bool = False) -> Iterator[Problem]:
     """Warn of the first such note in each file and of another list that lacks or strikes out somebody elected
-    (T885), and of somebody elected whose row is hidden (T279)."""
+    (T885), and of somebody elected whose row is hidden (T279). Only whoever counts looks `outside` the folder."""
     elected = ["".join(name.split()) for contest in record["contests"] for name in contest["outcome"]["elected"]]
     ruled = {str(ruling["ballot"]) for ruling in record.get("rulings", ())}
     roles = {folder / file["path"]: file["role"] for file in record["inputs"]}
-    for path in sorted({*folder.glob("*.txt")} - {*roles})[:MOST_FILES] + sorted(folder.glob("*.toml")):
+    texts = sorted({*folder.glob("*.txt")} - {*roles})[:MOST_FILES] + sorted(folder.glob("*.toml"))
+    for path in (*texts, *(_beside_the_ballots(roles, folder) if outside else ())):
         with suppress(OSError):
             notes = (line for line in short_lines(path) if ruled.isdisjoint(re.findall(r"\d+", line)))
             told = [note for note in notes if is_against(note, elected) or of_a_ballot(note) or _A_RULING.match(note)]
-            yield from _said(path.name, told)
+            yield from _said(path.name if path in texts else seen_from(path, folder), told)
     for path in sorted(folder.glob("*号*票*")):  # a photograph of a ballot, with what is wrong with it for a name
         named = any(name in path.stem for name in elected) or speaks_of_ballots(path.stem)
         if named and ruled.isdisjoint(re.findall(r"\d+", path.stem)) and of_a_ballot(path.stem):
@@ -66,6 +68,13 @@ def notes_beside(record: Mapping[str, Any], folder: Path) -> Iterator[Problem]:
         with suppress(Problems, OSError):
             if (role in ("candidates", "roster") or path not in roles) and path.stat().st_size <= MOST_BYTES:
                 yield from _in_a_list(path, elected, record["contests"] if role == "candidates" else ())
+
+
+def _beside_the_ballots(roles: Mapping[Path, str], folder: Path) -> list[Path]:
+    """Return the texts beside ballots that lie outside the election's folder, as on a memory stick."""
+    ballots = {path.resolve() for path, role in roles.items() if role == "ballots"}
+    rooms = {path.parent for path in ballots if not path.is_relative_to(folder.resolve())}
+    return sorted({path for room in rooms for path in room.glob("[!~.]*.txt")} - ballots)[:MOST_FILES]
 
 
 def notes_left_behind(files: Collection[Path], contests: Sequence[Contest]) -> Iterator[Problem]:

@@ -31,8 +31,10 @@ _FEWEST, _SELDOM = 6, 8  # rows; halls of that size, of which at most one has no
 
 
 def part_of_the_hall(canvass: Canvass) -> Iterator[Message]:
-    """Yield one sentence if the ballots may be a part only."""
+    """Yield one sentence if the ballots may be a part only, and one if a row may be no ballot."""
     piles = [pile for result in canvass.results if result.collected <= _MOST for pile in result.piles]
+    if any(_begins_at_nought(pile) for pile in piles):
+        yield say("票号0的一行也计作了一张票。它是示例的，删去这一行，再计票。")
     if counted := _uneven_numbers(piles) or _sole_team(piles, canvass.election.folder.absolute().name):
         yield say("计的只是{counted}。还有别的票的，一起给出；写 --present 实到人数，就核对张数。", counted=counted)
 
@@ -90,6 +92,11 @@ def _is_a_part(pile: Pile, piles: Sequence[Pile]) -> bool:
         return True
     numbers = [one.numbers for one in piles if one.count.ballots]
     return all(some.size for some in numbers) and not doubles(numbers)
+
+
+def _begins_at_nought(pile: Pile) -> bool:
+    """Whether a row is numbered 0, as the example under the headings of a home-made sheet is."""
+    return 0 in pile.numbers.runs[0][:1]
 
 
 def _uneven_numbers(piles: Sequence[Pile]) -> Message | None:

@@ -67,3 +67,16 @@ def test_another_pile_s_votes_below_the_ballots(tmp_path: Path) -> None:
 def test_the_margin_of_a_town_by_the_rules_for_counties(tmp_path: Path) -> None:
     edit_settings(a_folder(tmp_path), ("jiceng-2020", "difang-2021"))
     assert "T434" in tally("verify-margin", cwd=tmp_path).err
+
+
+@pytest.mark.parametrize(
+    ("name", "third", "asked"), [("计票单", 5, True), ("计票单", 8, False), ("西片计票单", 5, False)]
+)
+def test_a_place_s_own_count_by_hand(name: str, third: int, asked: bool, tmp_path: Path) -> None:
+    a_folder(tmp_path, names=NAMES, present=30)
+    a_workbook(tmp_path / "票.xlsx", {"党委委员": ballot_rows(BALLOTS, ("票号", *NAMES))})
+    lines = [(who, got, 10 - got, 0) for who, got in zip(NAMES, (10, 8, third, 12 - third), strict=True)]
+    sheet = [("领回", 10), ("有效", 10), ("无效", 0), ("候选人姓名", "赞成", "不赞成", "弃权"), *lines]
+    a_workbook(tmp_path / f"{name}.xlsx", {"党委委员": sheet})
+    run = tally("count", "票.xlsx", "--partial", "--place", "东片", cwd=tmp_path)
+    assert (run.status, f"注意 T873  {name}.xlsx" in run.err) == (0, asked), run.err

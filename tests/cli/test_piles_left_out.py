@@ -29,14 +29,12 @@ def three_files(folder: Path, last: str) -> tuple[str, ...]:
 
 
 @pytest.mark.parametrize("last", ["三组.xlsx", "南村.xlsx", "三组.csv"])
-@pytest.mark.parametrize(
-    "options", [TRIAL, (), ("--partial", "东片.json", "--place", "东片")], ids=["trial", "count", "place"]
-)
+@pytest.mark.parametrize("options", [TRIAL, (), ("--partial", "--place", "东片")], ids=["trial", "count", "place"])
 def test_a_file_with_nothing_in_it(last: str, options: tuple[object, ...], tmp_path: Path) -> None:
     if options != TRIAL:
         a_folder(tmp_path, names=NAMES, present=60)
-    said = tally("count", *three_files(tmp_path, last), *options, cwd=tmp_path).err
-    assert f"T872  {last}\n    这个文件的格子都是空的" in said, said
+    run = tally("count", *three_files(tmp_path, last), *options, cwd=tmp_path)
+    assert (run.status, f"T872  {last}\n    这个文件的格子都是空的" in run.err) == (0, True), run.err
 
 
 def test_it_is_not_said_that_an_empty_file_was_not_given(tmp_path: Path) -> None:

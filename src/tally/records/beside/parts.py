@@ -14,6 +14,7 @@ from tally.counting.piles import Counted
 from tally.counting.seen_numbers import Numbers
 from tally.domain.ballot import Batch, VoidReason
 from tally.domain.count import CandidateCount, Count, Tallied
+from tally.domain.regex import regex
 
 Part = tuple[str, PileCount]
 """A pile that was not counted, after the name of its file."""
@@ -22,6 +23,7 @@ _FIGURES = ("approve", "oppose", "abstain", "unclear")
 TELLING = 20  # so many ballots in the same order are the same ballots, whatever their 票号
 _SLIPS = 4  # votes by which a hand count may be off, all candidates together
 _A_PILE = 6  # fewer ballots from 票号 1 on stand somewhere in any box: they may as well be corrections
+_OF_NOBODY = regex(r"(手工|人工|[党纪]委(委员)?|\W)*([计唱]票|统计|汇总)(单|表|结果)?\.\w+")
 
 
 def recorded_piles(record: Mapping[str, Any]) -> Counted:
@@ -64,15 +66,23 @@ def _apart(pile: PileCount, other: PileCount) -> int:
     return sum(abs(one.approve - two.approve) for one, two in both)
 
 
+def contradicts(pile: PileCount, counted: Sequence[PileCount]) -> bool:
+    """Whether a tally sheet that is called after nobody has as many ballots as a place has counted, and other votes."""
+    whole = sum((other.count for other in counted[1:]), counted[0].count) if counted else pile.count
+    votes = [[who.approve for who in count.candidates] for count in (pile.count, whole)]
+    ours = _OF_NOBODY.fullmatch(pile.name.partition(" › ")[0].rpartition("/")[2]) and not pile.team
+    return bool(ours) and not pile.seen and pile.count.ballots == whole.ballots and votes[0] != votes[1]
+
+
 def may_be_further(pile: PileCount, counted: Sequence[PileCount]) -> bool:
-    """Whether a few ballots of no team, a pile about as large as others, or those of a team that was not counted,
-    cannot be looked for among those counted: one side has figures only."""
+    """Whether some ballots of no team, or those of a team that was not counted, cannot be looked for among those
+    counted: one side has figures only."""
     unlike = not pile.seen or not any(other.seen for other in counted)
-    few = 4 * pile.read <= sum(other.read for other in counted)
+    few = 4 * pile.read <= 3 * sum(other.read for other in counted)
     teams, known = teams_named(pile.team or pile.name), [teams_named(other.team or other.name) for other in counted]
     if any(kind == "组" for _, kind in teams):
         return unlike and all(known) and all(map(teams.isdisjoint, known))
-    return unlike and (few or (len(counted) > 1 and 4 * pile.read <= 5 * max(other.read for other in counted)))
+    return unlike and few
 
 
 def is_among(pile: PileCount, counted: Sequence[PileCount]) -> bool:

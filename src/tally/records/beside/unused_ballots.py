@@ -38,6 +38,7 @@ from tally.records.beside.other_results import elects_others, other_people
 from tally.records.beside.parts import (
     TELLING,
     Part,
+    contradicts,
     each_team_once,
     is_a_version,
     is_among,
@@ -201,7 +202,7 @@ class _Count:
         new = [pile for pile in piles if not is_among(pile, self.counted.piles[pile.contest])]
         pairs = ((pile, own) for pile in piles for own in self.counted.piles[pile.contest])
         mends = self.election.numbering != "per-file" and CORRECTED.search(path.stem)  # ballots with our 票号
-        if any(
+        if any(contradicts(pile, self.counted.piles[pile.contest]) for pile in piles) or any(
             is_a_version(one, own) or (mends and one in new and doubles([one.numbers, own.numbers]))
             for one, own in pairs
         ):

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from pathlib import Path
+from random import Random
 
 import pytest
 
@@ -80,3 +81,16 @@ def test_a_place_s_own_count_by_hand(name: str, third: int, asked: bool, tmp_pat
     a_workbook(tmp_path / f"{name}.xlsx", {"党委委员": sheet})
     run = tally("count", "票.xlsx", "--partial", "--place", "东片", cwd=tmp_path)
     assert (run.status, f"注意 T873  {name}.xlsx" in run.err) == (0, asked), run.err
+
+
+@pytest.mark.parametrize("form", ["tally sheet", "heaps"])
+def test_one_pile_ballot_by_ballot_and_in_figures(form: str, tmp_path: Path) -> None:
+    for seed, (name, third) in enumerate((("东片", 28), ("西片", 21))):
+        pile = Random(seed).sample(["○○○×"] * third + ["○○×○"] * (50 - third), 50)
+        a_workbook(tmp_path / f"{name}.xlsx", {"党委委员": ballot_rows(pile, ("票号", *NAMES))})
+    lines = [(who, got, 50 - got, 0) for who, got in zip(NAMES, (50, 50, 28, 22), strict=True)]
+    sheet = [("领回", 50), ("有效", 50), ("无效", 0), ("候选人姓名", "赞成", "不赞成", "弃权"), *lines]
+    heaps = [(*NAMES, "张数"), (*"○○○×", 28), (*"○○×○", 22)]
+    a_workbook(tmp_path / "小王.xlsx", {"党委委员": heaps if form == "heaps" else sheet})
+    run = tally("count", "东片.xlsx", "西片.xlsx", "小王.xlsx", "--seats", 3, cwd=tmp_path)
+    assert "完全相同" in run.out, run.out + run.err

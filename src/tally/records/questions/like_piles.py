@@ -71,10 +71,12 @@ def equal_piles(canvass: Canvass, result: ContestResult, said: Sequence[Problem]
     that happens by chance too often for a warning; but nothing is looked up faster."""
     if canvass.election.distinct or result.count is None or any(is_told(one, canvass, said) for one in result.piles):
         return
-    singly, known = {one.name for one in typed_singly(canvass, result)}, dict[object, str]()
+    singly, known = {one.name for one in typed_singly(canvass, result)}, dict[object, dict[bytes | None, str]]()
     for pile in result.piles:
         rows = pile.marks.tobytes() if pile.marks is not None and pile.name in singly else None
-        first = known.setdefault((pile.count.candidates, rows), pile.name)
+        alike = known.setdefault(pile.count.candidates, {})  # figures alone tell where one of two has no order of rows
+        own = alike.setdefault(rows, pile.name)
+        first = next(iter(alike.values())) if rows is None else alike.get(None, own)
         divided = any(min(who.approve, pile.count.valid - who.approve) >= _A_MINORITY for who in pile.count.candidates)
         if (
             first != pile.name

@@ -60,7 +60,7 @@ def test_a_sheet_called_like_those_counted(
 ) -> None:
     a_workbook(tmp_path / "票.xlsx", {counted[0]: FIRST, counted[1]: SECOND, other: rows})
     run = tally("count", "票.xlsx", *TRIAL, cwd=tmp_path)
-    assert (run.status, f"像是“{other}”的票，没有计入" in run.err) == (0, asked), run.err
+    assert (run.status, f"T879  票.xlsx › {other}" in run.err) == (0, asked), run.err
 
 
 @pytest.mark.parametrize(("typed_above", "ballots"), [(False, 54), (True, 53)])

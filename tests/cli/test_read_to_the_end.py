@@ -8,6 +8,8 @@ import pytest
 
 from building import a_folder, a_workbook
 from running import tally
+from tally.ballots.layouts.tallies.tally_blocks import blocks_of
+from tally.sheets.grid import grid_of_rows
 
 VOTES = {"王小满": 58, "周谷雨": 50, "马立春": 33, "何秋分": 39}
 HEAD = [("收回选票", 60, "有效票", 60, "无效票", 0), ("候选人姓名", "赞成", "不赞成", "弃权")]
@@ -72,3 +74,16 @@ def test_a_matrix_question_whose_number_stands_before_every_name(tmp_path: Path)
     ]
     a_workbook(tmp_path / "票.xlsx", {"Sheet1": [headings, *rows]})
     assert approvals(tmp_path, "--seats", 3) == dict(zip(VOTES, (12, 12, 9, 3), strict=True))
+
+
+def test_the_same_people_below_an_empty_row_are_no_part_of_the_list() -> None:
+    rows = [*HEAD, *LINES, (), *LINES]
+    [block] = blocks_of(grid_of_rows("票.xlsx", "党委委员", [[*map(str, row)] for row in rows]))
+    assert block.end == len(HEAD) + len(LINES)
+
+
+def test_a_form_that_shuffles_its_options(tmp_path: Path) -> None:
+    answers = ["A.王小满┋B.周谷雨┋C.马立春", "A.周谷雨┋B.王小满┋D.何秋分", "B.马立春┋C.王小满┋D.周谷雨"] * 4
+    rows = [(at, f"2026/11/20 10:00:{at:02}", one) for at, one in enumerate(answers, start=1)]
+    a_workbook(tmp_path / "票.xlsx", {"Sheet1": [("序号", "提交答卷时间", "1、党委委员"), *rows]})
+    assert approvals(tmp_path, "--seats", 3) == dict(zip(VOTES, (12, 12, 8, 4), strict=True))

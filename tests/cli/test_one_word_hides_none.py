@@ -94,3 +94,11 @@ def test_one_pile_ballot_by_ballot_and_in_figures(form: str, tmp_path: Path) -> 
     a_workbook(tmp_path / "小王.xlsx", {"党委委员": heaps if form == "heaps" else sheet})
     run = tally("count", "东片.xlsx", "西片.xlsx", "小王.xlsx", "--seats", 3, cwd=tmp_path)
     assert "完全相同" in run.out, run.out + run.err
+
+
+@pytest.mark.parametrize(("second", "named"), [(28, True), (27, False)])
+def test_a_team_s_two_heaps_pasted_again(second: int, named: bool, tmp_path: Path) -> None:
+    heaps = [row for third in (15, 28, second) for row in ((*"○○○×", third), (*"○○×○", 50 - third))]
+    a_workbook(tmp_path / "票.xlsx", {"党委委员": [(*NAMES, "张数"), *heaps]})
+    run = tally("count", "票.xlsx", "--seats", 3, cwd=tmp_path)
+    assert ("第51张起的50张，紧接着又是一遍" in run.out) == named, run.out + run.err

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from itertools import groupby, product
 
 from tally.ballots.traces.filled_down import MOST
 from tally.counting.canvass import Canvass, ContestResult
@@ -30,10 +31,12 @@ from tally.records.questions.at_stake import (
     within_reach,
 )
 
+_A_MINORITY = 3  # ballots; halls that are of one mind have equal heaps
+
 
 def tidy_stretches(canvass: Canvass, result: ContestResult, said: Sequence[Problem]) -> Iterator[Message]:
     """Yield a sentence for each, the most telling first, in piles of which no slip was `said`."""
-    for look in (_echoed, _far_apart, _sorted_or_dragged, _from_the_top, _equal):
+    for look in (_echoed, _heaps_echoed, _far_apart, _sorted_or_dragged, _from_the_top, _equal):
         yield from look(canvass, result, said)
 
 
@@ -124,13 +127,34 @@ def _echoed(canvass: Canvass, result: ContestResult, said: Sequence[Problem]) ->
     marks = _as_they_lay(canvass, result, said)
     for at, again in echoes([*map(order_of, marks.values())]):
         if result.count and (names := within_reach(result, votes_of(result.count), again.length)):
-            yield say(
-                "抽几张原票看看：{pile} 第{first}张起的{count}张，紧接着又是一遍。要是粘贴的，关系到{names}的结果。",
-                pile=[*marks][at],
-                first=again.first + 1,
-                count=again.length,
-                names=names,
-            )
+            yield _once_more([*marks][at], again.first, again.length, names)
+
+
+def _heaps_echoed(canvass: Canvass, result: ContestResult, said: Sequence[Problem]) -> Iterator[Message]:
+    """Yield two or three rows with 张数 that follow themselves at once: all that a team has where a hall is of two
+    minds. Two teams may well split alike, so it is no warning."""
+    if not result.count or result.count.ballots > MOST or canvass.election.distinct:
+        return
+    singly, votes = {pile.name for pile in typed_singly(canvass, result)}, votes_of(result.count)
+    for pile in result.piles:
+        if pile.marks is None or pile.name in singly or is_told(pile, canvass, said):
+            continue
+        heaps = [(way, len([*heap])) for way, heap in groupby(order_of(pile.marks).tolist())]
+        for at, rows in product(range(len(heaps)), (2, 3)):
+            sizes = [size for _, size in heaps[at : at + rows]]
+            twice = heaps[at : at + rows] == heaps[at + rows : at + 2 * rows] and sum(sizes) - max(sizes) >= _A_MINORITY
+            if twice and (names := within_reach(result, votes, sum(sizes))):
+                yield _once_more(pile.name, sum(size for _, size in heaps[:at]), sum(sizes), names)
+
+
+def _once_more(pile: str, before: int, count: int, names: Sequence[str]) -> Message:
+    return say(
+        "抽几张原票看看：{pile} 第{first}张起的{count}张，紧接着又是一遍。要是粘贴的，关系到{names}的结果。",
+        pile=pile,
+        first=before + 1,
+        count=count,
+        names=names,
+    )
 
 
 def _far_apart(canvass: Canvass, result: ContestResult, said: Sequence[Problem]) -> Iterator[Message]:

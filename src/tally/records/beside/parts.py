@@ -78,7 +78,8 @@ def may_be_further(pile: PileCount, counted: Sequence[PileCount]) -> bool:
     """Whether some ballots of no team, or those of a team that was not counted, cannot be looked for among those
     counted: one side has figures only."""
     unlike = not pile.seen or not any(other.seen for other in counted)
-    few = 4 * pile.read <= 3 * sum(other.read for other in counted)
+    quarters = 1 if any(other.summed for other in counted) else 3  # a summary has a column to hold a team against
+    few = 4 * pile.read <= quarters * sum(other.read for other in counted)
     teams, known = teams_named(pile.team or pile.name), [teams_named(other.team or other.name) for other in counted]
     if any(kind == "组" for _, kind in teams):
         return unlike and all(known) and all(map(teams.isdisjoint, known))

@@ -17,6 +17,7 @@ from tally.domain.regex import regex
 from tally.sheets.grid import Grid
 
 WITHIN = 10  # rows in which titles stand, and the first 组别
+A_PLACE = "村|社区|片区?|代表团|支部|总支|会场|票箱"  # how a part of the hall ends that has a name, and no number
 ANOTHER_BOX = regex("流动|票箱|分会场|补投")
 _TYPE_THEM = say("这些票还没有录入的，接到录入表的末尾；已经录入的，不用改")
 _STRETCH = r"(?<![-\d])(\d{1,5})号?[-－—–~～至到](\d{1,5})(?![-\d日])号?"

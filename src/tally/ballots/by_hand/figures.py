@@ -42,6 +42,7 @@ from tally.ballots.hand_spellings import (
 from tally.ballots.headings import COVER, folded
 from tally.ballots.layouts.layout import kind_of
 from tally.ballots.layouts.tallies.tally_blocks import IN_STROKES
+from tally.ballots.other_team import A_PLACE
 from tally.ballots.remarks import Cell
 from tally.domain.election import Contest
 from tally.domain.frozen import frozen
@@ -52,7 +53,8 @@ from tally.sheets.grid import Grid
 
 _SENTENCE = 400  # characters
 _TEAM = regex(
-    r"(?!.*[合总小共]计).{1,8}(组|箱|团|点|支部|村|社区)(得票数?|赞成票?)?|(第|组|票?箱)?[\d一二三四五六七八九十]{1,2}[号摞]?"
+    rf"(?!.*[合总小共]计).{{1,8}}(组|箱|团|点|{A_PLACE})(得票数?|赞成票?)?"
+    r"|(第|组|票?箱)?[\d一二三四五六七八九十]{1,2}[号摞]?"
 )
 _SO_FAR = regex(r"前\d|累计|[截唱][至到]|全部")
 

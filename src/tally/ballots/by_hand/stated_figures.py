@@ -28,6 +28,7 @@ from tally.ballots.headings import HEADER_WITHIN
 from tally.ballots.layouts.layout import kind_of
 from tally.ballots.notes.other_occasion import of_another_congress
 from tally.ballots.notes.own_words import most_ballots
+from tally.ballots.other_team import A_PLACE
 from tally.ballots.remarks import Pile
 from tally.domain.count import AnyPile, Tallied
 from tally.domain.election import Contest, Election
@@ -46,7 +47,7 @@ _LABEL = regex(rf"(?:其中:?|共|选票)?{_WORD}(?:\([张人名]\))?:?")
 _SENTENCE = regex(rf"(?<![分作]){_WORD}[:共为有]{{0,2}}(\d{{1,9}})[张人名](?!以[上下])")
 _FIGURE = regex(r"(\d{1,9})[张人名票]?")
 _OFFICE = regex("党委|纪委|副?书记")
-_PART = regex(r"[\d一二三四五六七八九十甲乙丙丁本该]号?(计票|小|代表)?[组团页摞]|会场|箱|支部|村|社区")
+_PART = regex(rf"[\d一二三四五六七八九十甲乙丙丁本该]号?(计票|小|代表)?[组团页摞]|箱|{A_PLACE}")
 _EARLIER = regex("预选|推荐|测评|上[届次]|第.轮|第.次投票|[示范样]例|模板")
 _LATER = regex("再次投票|重新投票|另行选举|补选")
 _LABELS, _LINES, _LONGEST = 40, 64, 200

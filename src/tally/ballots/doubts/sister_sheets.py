@@ -7,14 +7,14 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from tally.ballots.other_team import teams_named
+from tally.ballots.other_team import A_PLACE, teams_named
 from tally.domain.count import AnyPile
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
 from tally.sheets.grid import Grid
 
-_A_PART = regex(r"\W*(\w{1,10}?(?:村|社区|片区?|代表团|支部|总支|会场|票箱))\W*(?:[党纪]委(?:委员)?)?(?:选票)?\W*")
+_A_PART = regex(rf"\W*(\w{{1,10}}?(?:{A_PLACE}))\W*(?:[党纪]委(?:委员)?)?(?:选票)?\W*")
 _COMES_LATE = regex(r"流动票箱\d?|分会场|补投")
 
 

@@ -13,14 +13,14 @@ import numpy as np
 
 from tally.ballots.layouts.tallies.tally_cells import figure_in
 from tally.ballots.layouts.tallies.team_names import is_sum
-from tally.ballots.other_team import ANOTHER_BOX, teams_named
+from tally.ballots.other_team import A_PLACE, ANOTHER_BOX, teams_named
 from tally.domain.count import Tallied
 from tally.domain.election import Contest
 from tally.domain.frozen import frozen
 from tally.domain.regex import regex
 from tally.sheets.grid import Grid
 
-_A_TEAM = regex(r"(组|团|箱|计票点|村|社区|支部|会场|片区?|第.{1,2}[页摞批])(赞成|得票)?票?数?$")
+_A_TEAM = regex(rf"(组|团|箱|计票点|{A_PLACE}|第.{{1,2}}[页摞批])(赞成|得票)?票?数?$")
 _NO_APPROVALS = regex("不赞成|不同意|反对|弃权|无效|复[核点]|其中")
 _MOST = 64  # columns, and rows, that are tried
 

@@ -14,7 +14,7 @@ from pathlib import PurePosixPath
 from tally.ballots.files.versions import called
 from tally.ballots.layouts.layout import is_of
 from tally.ballots.layouts.tallies.team_names import COUNTED_AGAIN
-from tally.ballots.other_team import in_one_spelling, teams_named
+from tally.ballots.other_team import A_PLACE, in_one_spelling, teams_named
 from tally.counting.pieces import PileCount
 from tally.counting.seen_numbers import doubles
 from tally.counting.twice.counted_again import is_nearer, of_one_size
@@ -28,7 +28,7 @@ _OF_THE_SAME = regex(
 _AGAIN = regex(_ONCE_MORE)
 _A_BOX = regex("流动|分会场")
 _OF_MORE = regex(r"[续补二三四五六七八九乙丙丁下\d]|流动|分会场|新?村$")  # further ballots under the same name
-_A_PLACE = regex(r"(\w{1,8}?(?:村|社区|片区?|代表团|支部))(\w{0,6})")
+_A_PLACE = regex(rf"(\w{{1,8}}?(?:{A_PLACE}))(\w{{0,6}})")
 _A_TIME = regex(r"\d{4}|\d\d?[点时](半|\d\d分?)?")
 _ENDING = regex(r"\.[a-z]{2,7}$")
 _NEAR = 4  # approvals: two ballots that were corrected

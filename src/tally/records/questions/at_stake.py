@@ -11,6 +11,7 @@ from tally.domain.problem import Problem, place
 
 Votes = Counter[int | str]
 
+A_MINORITY = 3  # ballots; halls that are of one mind have equal piles and heaps
 _SLIPS = ("T322", "T875", "T876", "T880", "T881", "T883", "T888")
 
 

@@ -23,10 +23,9 @@ from tally.counting.twice.rows_twice import COPY
 from tally.counting.twice.seldom_rows import is_seldom
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, warning
-from tally.records.questions.at_stake import is_told, typed_singly, votes_of, within_reach
+from tally.records.questions.at_stake import A_MINORITY, is_told, typed_singly, votes_of, within_reach
 from tally.records.questions.team_twice import team_twice
 
-_A_MINORITY = 3  # ballots; halls that are of one mind have equal piles
 _SIZES = 4  # that differ among a pile's heaps
 _USUAL, _BEYOND = 2, 6  # heaps that any two teams share in a contest; none of 10,000 honest halls had six more
 _BOTH_SHEETS = say("对照两个组的纸质计票单；没有错的不用改")
@@ -77,7 +76,7 @@ def equal_piles(canvass: Canvass, result: ContestResult, said: Sequence[Problem]
         alike = known.setdefault(pile.count.candidates, {})  # figures alone tell where one of two has no order of rows
         own = alike.setdefault(rows, pile.name)
         first = next(iter(alike.values())) if rows is None else alike.get(None, own)
-        divided = any(min(who.approve, pile.count.valid - who.approve) >= _A_MINORITY for who in pile.count.candidates)
+        divided = any(min(who.approve, pile.count.valid - who.approve) >= A_MINORITY for who in pile.count.candidates)
         if (
             first != pile.name
             and (divided or _is_seldom(pile, result))

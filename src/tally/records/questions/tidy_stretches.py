@@ -22,6 +22,7 @@ from tally.domain.legend import Mark
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem
 from tally.records.questions.at_stake import (
+    A_MINORITY,
     approvals_left_out,
     concerned,
     decided_by,
@@ -30,8 +31,6 @@ from tally.records.questions.at_stake import (
     votes_of,
     within_reach,
 )
-
-_A_MINORITY = 3  # ballots; halls that are of one mind have equal heaps
 
 
 def tidy_stretches(canvass: Canvass, result: ContestResult, said: Sequence[Problem]) -> Iterator[Message]:
@@ -142,7 +141,7 @@ def _heaps_echoed(canvass: Canvass, result: ContestResult, said: Sequence[Proble
         heaps = [(way, len([*heap])) for way, heap in groupby(order_of(pile.marks).tolist())]
         for at, rows in product(range(len(heaps)), (2, 3)):
             sizes = [size for _, size in heaps[at : at + rows]]
-            twice = heaps[at : at + rows] == heaps[at + rows : at + 2 * rows] and sum(sizes) - max(sizes) >= _A_MINORITY
+            twice = heaps[at : at + rows] == heaps[at + rows : at + 2 * rows] and sum(sizes) - max(sizes) >= A_MINORITY
             if twice and (names := within_reach(result, votes, sum(sizes))):
                 yield _once_more(pile.name, sum(size for _, size in heaps[:at]), sum(sizes), names)
 

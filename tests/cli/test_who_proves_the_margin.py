@@ -161,3 +161,27 @@ def test_a_long_list_of_which_half_were_chosen(
     a_workbook(a_folder(tmp_path) / "candidates.xlsx", {"党委委员": [("姓名", heading), *rows]})
     said = tally("verify-margin", cwd=tmp_path).err
     assert ("何秋分" in said, "王小满" in said) == (asked, False)
+
+
+@pytest.mark.parametrize("written", ["马立春*", "△马立春", "马立春★"])
+def test_a_name_again_with_an_ornament(written: str, tmp_path: Path) -> None:
+    assert "同一个人又写了一遍" in margin(tmp_path, [(written,)]).err
+
+
+@pytest.mark.parametrize(
+    ("written", "name"),
+    [("何秋分同志", "何秋分"), ("白　露 同志", "白露"), ("何秋分同志（女）", "何秋分"), ("李同志", "李同志")],
+)
+def test_comrade_is_no_part_of_a_name(written: str, name: str, tmp_path: Path) -> None:
+    assert f"王小满、周谷雨、马立春、{name}\n" in margin(tmp_path, [(written,)]).out
+
+
+def test_one_person_with_comrade_and_without(tmp_path: Path) -> None:
+    assert "错误 T261" in margin(tmp_path, [("马立春同志",)]).err
+
+
+@pytest.mark.parametrize(("number", "asked"), [(4, False), (0, True)])
+def test_a_row_numbered_nought_among_the_others(number: int, asked: bool, tmp_path: Path) -> None:
+    rows = [(at, name, "男") for at, name in zip((1, 2, 3, number), (*PEOPLE, "何秋分"), strict=True)]
+    a_workbook(a_folder(tmp_path) / "candidates.xlsx", {"党委委员": [("序号", "姓名", "性别"), *rows]})
+    assert ("序号到“何秋分”这一行接不上了" in tally("verify-margin", cwd=tmp_path).err) == asked

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, place, warning
@@ -23,6 +24,7 @@ _OF_GUESTS = regex(
     r"(\W?[\d一二三四五六七八九十]\W{0,2})?"
     "(以下[为是]?)?(列席|特邀|旁听|预备|不再提名|后备|备用|退出)(人[员选]|代表|党员|嘉宾)?(名单)?:?"
 )
+_COMRADE = regex(r"^(\s*\w\s*[\w·]{1,24}?)\s*同\s*志(?=\s*([（(].*)?$)")  # 李同志 may be called so
 # Deleted as it stands, such a note would leave somebody eligible.
 _FOLLOW_IT = say("这一行说到有人不能参选或当选：先照它改好那些人的行（名册写“身份”“处分或措施”），再删去它")
 
@@ -53,12 +55,18 @@ def read_people(table: Table, columns: Sequence[Column]) -> Rows:
             remedy = _FOLLOW_IT if denies(row["name"]) else remedy
             problems.append(error("T276", table.place(row.number, row.columns["name"]), wrong[at], remedy))
         else:
-            named.append(row)
+            named.append(_without_comrade(row))
     problems += [
         *_figures(table, named),
         *([*_bare(table, named)] or [*_signed(table, named)] or others_below(table, named)),
     ]
     return Rows(tuple(named), tuple(problems))
+
+
+def _without_comrade(row: Row) -> Row:
+    """Return a row without 同志 behind its name: with it, the person is nobody whom other lists and votes know."""
+    said = _COMRADE.match(row["name"])
+    return replace(row, values={**row.values, "name": said[1] + row["name"][said.end() :]}) if said else row
 
 
 def _nobodys(table: Table, row: Row) -> Problem:

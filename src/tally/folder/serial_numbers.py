@@ -31,7 +31,7 @@ def out_of_line(table: Table, rows: Sequence[Row], said: set[int]) -> Iterator[P
                 apart |= not number and _runs_on(row, (*rows[:_TELLING], before))
                 apart |= not number and _is_passed_over(numbers, at)
                 apart |= serial and number.isdecimal() and number == numbers[at - 1]  # in the place of the one above
-                if number == "1" or number.isalpha() or apart:
+                if number in ("0", "1") or number.isalpha() or apart:
                     found = say("序号到“{name}”这一行接不上了，这个人和下面的人仍算候选人", name=row["name"][:30])
                     remedy = say("是别的名单、签名的，移出这张工作表；是候选人的，把序号接着编")
                     if said.isdisjoint(range(before.number + 1, row.number + 1)):

@@ -10,10 +10,12 @@ from collections.abc import Iterator, Sequence
 
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
+from tally.domain.regex import regex
 from tally.names.normalise import normalise
 from tally.names.numbered_people import misnumbered_people
 from tally.names.titles import is_likely_name
 
+_ADORNED = regex(r"同志$|(?<![!-~])\W+$|^\W+(?![!-~])")  # 陈大雪*, △陈大雪
 _LONGEST_LIST = 60  # characters
 _FIRST = (  # surnames, and what names of other peoples begin with
     "赵钱孙李周吴郑王冯陈卫蒋沈韩杨朱秦尤许何吕施张孔曹严华金魏陶姜戚谢邹喻柏水章云苏潘葛范彭郎鲁韦昌马苗凤花方俞任袁"
@@ -49,7 +51,7 @@ def unlike_names(names: Sequence[str], places: Sequence[str]) -> Iterator[Proble
     known = {*keys}
     yield from misnumbered_people(keys, places)
     for at, key in enumerate(keys):
-        if key != (bare := key.removesuffix("同志")) and bare in known:
+        if key != (bare := _ADORNED.sub("", key)) and bare in known:
             found = say("“{name}”像是同一个人又写了一遍，已算作另一名候选人", name=names[at][:20])
             yield warning("T281", places[at], found, say("是同一个人的，删去一行"))
         cuts = ((key[:cut], key[cut:].lstrip("·.+-和。")) for cut in range(2, min(len(key) - 1, 5)))

@@ -188,6 +188,8 @@ def _verdict(contest_id: str | None, office: str, margin: Surplus, *, waived: bo
         range_ = say("应选{seats}名时没有合适的人数，由有权机关决定", seats=margin.seats)
     else:
         range_ = say("候选人应为{need}至{most}名", need=margin.need_candidates, most=margin.max_candidates)
+    if not required and not margin.holds:
+        range_ = say("选举办法另有差额要求的，{range}", range=range_)
     sentence = say(
         "{office}应选{seats}名，候选人{candidates}名：{arithmetic}（占应选名额），{judgement}；{range}（{rule}）",
         office=say("{office}：", office=office) if office else NOTHING,

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 
 from tally.domain.election import Contest, Election
 from tally.domain.kinds import Kind, Stage
@@ -10,7 +11,7 @@ from tally.domain.message import Message, say
 from tally.domain.people import Candidate
 from tally.domain.previous import EarlierVote
 from tally.rules.book import Further, RuleBook
-from tally.rules.candidate_surplus import Surplus, has_withdrawn
+from tally.rules.candidate_surplus import Surplus, has_withdrawn, surplus_is_required
 
 
 def further_candidates(
@@ -54,6 +55,8 @@ def further_choices(
         )
     else:
         yield say("{office}：另行选举{seats}名，候选人{lawful}。{who}", **figures, who=_who_may_stand(rule))
+    if not election.preliminary and not surplus_is_required(book, replace(election, stage=Stage.FURTHER), contest):
+        yield say("{office}：这一轮是否必须差额，照大会的选举办法；候选人少于这个数的，程序不拒绝。", office=office)
     if rule is not None and rule.by_votes and election.stage is Stage.FURTHER:
         yield say("{office}：另行选举后仍有空缺的，有的省规定不再选；由选举委员会按本省的规定决定。", office=office)
     if rule is not None and most is not None and standing > max(most, margin.need_candidates):

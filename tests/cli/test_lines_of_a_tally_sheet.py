@@ -139,3 +139,19 @@ def test_a_tally_sheet_that_was_not_typed_over_to_its_end(other: Sequence[int], 
     run = tally("count", "一组.xlsx", "二组.xlsx", "--seats", 7, cwd=tmp_path)
     assert run.status == 0
     assert re.search(f"T322.*\n.*{asked}候选人", run.err) if asked else "T322" not in run.err, run.err
+
+
+@pytest.mark.parametrize(
+    ("votes", "said"),
+    [
+        ((96, 95, 93, 91, 88, 84, 34, 60, 15), "何秋分"),  # 66 the other way round, and 12 votes still unused
+        ((96, 95, 93, 91, 80, 74, 34, 60, 5), "何秋分"),
+        ((96, 95, 93, 91, 88, 84, 66, 60, 15), ""),  # no room for 85 votes
+        ((96, 95, 93, 91, 88, 84, 44, 60, 15), ""),  # 56 would elect nobody else
+    ],
+)
+def test_a_line_reversed_where_some_choose_fewer_anyway(votes: Sequence[int], said: str, tmp_path: Path) -> None:
+    names = (*BY_STROKES[:5], "周谷雨", "何秋分", "陈大雪", "郑小暑")
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": figures(names, votes, 100)})
+    run = tally("count", "b.xlsx", "--seats", 7, cwd=tmp_path)
+    assert (run.status, "".join(re.findall("里(.*)的赞成、不赞成对调", run.out))) == (0, said), run.out + run.err

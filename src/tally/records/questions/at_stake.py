@@ -45,6 +45,11 @@ def votes_of(count: Count) -> Votes:
     return votes
 
 
+def unused_votes(result: ContestResult, count: Count) -> int:
+    """Return how many more approvals the valid ballots might have given."""
+    return result.contest.seats * count.valid - votes_of(count).total()
+
+
 def placed(result: ContestResult, votes: Votes, need: int) -> tuple[set[int | str], set[int | str]]:
     """Return who is elected by some figures, and who is tied for the places left. Who is struck out takes none."""
     standing = {who: got for who, got in votes.items() if got >= need and who not in result.struck_out}

@@ -23,6 +23,7 @@ from tally.records.questions.at_stake import decided_by, is_told, votes_of, with
 from tally.records.questions.like_piles import equal_piles
 from tally.records.questions.other_readings import printed_as_listed, unproven_order
 from tally.records.questions.ranked_figures import ranked_figures
+from tally.records.questions.reversed_lines import perhaps_reversed
 from tally.records.questions.slips_together import ASKED_ALONE, only_together
 from tally.records.questions.spare_crosses import crosses_left_out, somebody_left_out, spare_crosses
 from tally.records.questions.tidy_stretches import tidy_stretches
@@ -61,6 +62,7 @@ def look_first(canvass: Canvass, said: Sequence[Problem], *, whole: bool = True)
         looks = (equal_piles, tidy_stretches, _unlike)
         yield from islice(ranked_figures(result), 1)
         yield from islice(chain(*(look(canvass, result, said) for look in looks)), 1)
+        yield from islice(perhaps_reversed(canvass, result, said), 1)
         yield from [*spare_crosses(result)] or somebody_left_out(result)
         yield from crosses_left_out(result)
         yield from _odd_ballots(result, numbered, whole=whole)

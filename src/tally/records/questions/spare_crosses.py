@@ -12,7 +12,7 @@ from collections.abc import Iterator
 
 from tally.counting.canvass import ContestResult
 from tally.domain.message import Message, say
-from tally.records.questions.at_stake import concerned, placed, votes_of
+from tally.records.questions.at_stake import concerned, placed, unused_votes, votes_of
 
 _MANY = 20  # of single ballots; fewer are named by their numbers
 
@@ -52,7 +52,7 @@ def somebody_left_out(result: ContestResult) -> Iterator[Message]:
     if whole is None or whole.valid < _MANY or not 1 < contest.seats < len(contest.candidates):
         return
     votes = votes_of(whole)
-    unused = contest.seats * whole.valid - votes.total()
+    unused = unused_votes(result, whole)
     empty = sum(who.abstain + who.unclear for who in whole.candidates)
     if 2 * empty < unused <= whole.valid and placed(result, votes + Counter({"": unused}), result.need or 1)[0] & {""}:
         yield say(

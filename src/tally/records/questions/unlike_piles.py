@@ -27,9 +27,11 @@ from tally.records.questions.at_stake import (
     decided_by,
     is_told,
     seemingly_unmarked,
+    unused_votes,
     votes_of,
     within_reach,
 )
+from tally.records.questions.reversed_lines import surely_reversed
 
 _MOST = 4096  # ballots that people would look through again
 _NEAR_THE_LINE = 4  # candidates whose figures may decide
@@ -73,7 +75,7 @@ def too_few_approvals(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Pro
     for result in canvass.results:
         if (whole := result.count) and whole.ballots <= _MOST:
             for pile in (pile for pile in result.piles if not is_told(pile, canvass, said)):
-                asked = (ask(result, whole, pile) for ask in (_undervotes, _line_reversed, _line_of_a_neighbour))
+                asked = (ask(result, whole, pile) for ask in (_undervotes, surely_reversed, _line_of_a_neighbour))
                 yield from islice(chain.from_iterable(asked), 1)
 
 
@@ -156,7 +158,7 @@ def _abstentions(result: ContestResult, whole: Count, pile: Pile, likes: Mapping
     """Ask where most of a pile has nothing for somebody, or some ballots for him alone while seats stay unused: empty
     cells are so rare that a handful of ballots tells."""
     own, tries = pile.count.valid, _NEAR_THE_LINE * len(result.piles)
-    empty, unused = sum(who.abstain for who in pile.count.candidates), _unused(result, pile.count)
+    empty, unused = sum(who.abstain for who in pile.count.candidates), unused_votes(result, pile.count)
     opposed = _has_crosses(pile.count)
     # Where names are written out, all others abstain: such piles are held against their like alone, unless a seat is
     # unused on every ballot.
@@ -180,7 +182,7 @@ def _abstentions(result: ContestResult, whole: Count, pile: Pile, likes: Mapping
 def _undervotes(result: ContestResult, whole: Count, pile: Pile) -> Iterator[Problem]:
     """Ask where the votes that nobody got are nearly all of one pile: its approvals add up to too few."""
     seats, own = result.contest.seats, pile.count
-    unused, everywhere = _unused(result, own), _unused(result, whole)
+    unused, everywhere = unused_votes(result, own), unused_votes(result, whole)
     if own.valid == whole.valid:
         return
     withheld = [own.valid - who.approve for who in own.candidates]
@@ -204,36 +206,10 @@ def _undervotes(result: ContestResult, whole: Count, pile: Pile) -> Iterator[Pro
         yield warning("T880", pile.name, found, _REMEDY)
 
 
-def _line_reversed(result: ContestResult, whole: Count, pile: Pile) -> Iterator[Problem]:
-    """Ask where a tally sheet would add up as the others do, or nearly to the full, if one person's approvals and
-    votes against changed places."""
-    own, unused, others = pile.count.valid, _unused(result, pile.count), whole.valid - pile.count.valid
-    blank = own - max(votes_of(pile.count).values(), default=0)  # at most
-    if any(abstentions := [one.abstain for one in pile.count.candidates]):  # else they may stand among those against
-        blank = min(abstentions)
-    explained = 3 * unused <= 4 * result.contest.seats * blank  # most of it, by blank ballots
-    usual = (_unused(result, whole) - unused) * own // max(others, 1)
-    for at, who in enumerate(() if pile.seen or result.contest.seats < 2 else pile.count.candidates):
-        more = who.oppose - who.approve
-        fits = max(_A_PILE, 3 * usual, 0 if others else own // 3) < more <= unused <= more + 2 * usual + more // 8
-        exact = more == unused > _A_PILE and not usual and not min(one.abstain for one in pile.count.candidates)
-        if (exact or (fits and not explained)) and (
-            names := decided_by(result, votes_of(whole), Counter({at: more}), singly=True)
-        ):
-            found = say(
-                "赞成票比选满少{unused}票，{name}的不赞成又比赞成多{more}票：两个数可能写反了；这关系到{names}是否当选",
-                unused=unused,
-                name=result.contest.candidates[at].name,
-                more=more,
-                names=names,
-            )
-            yield warning("T880", pile.name, found, say("对照签了字的计票单，改正抄错的数"))
-
-
 def _line_of_a_neighbour(result: ContestResult, whole: Count, pile: Pile) -> Iterator[Problem]:
     """Ask where one tally sheet alone adds up to less than the full, and has the same figures in two lines running."""
-    unused, lines = _unused(result, pile.count), pile.count.candidates
-    if pile.seen or not result.piles[1:] or not _A_PILE < unused == _unused(result, whole):
+    unused, lines = unused_votes(result, pile.count), pile.count.candidates
+    if pile.seen or not result.piles[1:] or not _A_PILE < unused == unused_votes(result, whole):
         return
     order = sorted(range(len(lines)), key=lambda at: pile.columns[at] if pile.columns else at)
     for pair in (pair for pair in pairwise(order) if lines[pair[0]] == lines[pair[1]]):
@@ -246,11 +222,6 @@ def _line_of_a_neighbour(result: ContestResult, whole: Count, pile: Pile) -> Ite
                 names=names,
             )
             yield warning("T880", pile.name, found, say("对照签了字的计票单，改正抄错的数"))
-
-
-def _unused(result: ContestResult, count: Count) -> int:
-    """Return how many more approvals the valid ballots might have given."""
-    return result.contest.seats * count.valid - votes_of(count).total()
 
 
 def _all_void(result: ContestResult, whole: Count, pile: Pile) -> Iterator[Problem]:

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import os
 import shutil
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Generator, Iterator
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
@@ -20,6 +21,21 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     for item in items:
         if Path(__file__).parent in item.path.parents:
             item.add_marker(pytest.mark.long)
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_makereport(item: pytest.Function) -> Generator[None, pytest.TestReport, pytest.TestReport]:
+    """Show what a page said and sent when its test failed: a timeout names only what was waited for."""
+    report = yield
+    if report.failed and report.when == "call" and (page := item.funcargs.get("page")):
+        with suppress(Exception):  # a page that is gone must not hide the failure
+            report.sections.append(("the page", _as_it_stands(page)))
+    return report
+
+
+def _as_it_stands(page: Any) -> str:
+    sent = (f"{one.method} {one.url}: {one.failure or one.timing['responseEnd']}" for one in page.requests())
+    return "\n".join((page.inner_text("body", timeout=1000), *sent))
 
 
 @pytest.fixture(scope="module")  # other files of the same process start one of their own

@@ -13,6 +13,7 @@ from tally.ballots.traces.filled_down import MOST
 from tally.counting.canvass import Canvass, ContestResult
 from tally.counting.patterns import order_of
 from tally.counting.slips.change_point import constant_from_the_top
+from tally.counting.slips.exchanged_stretch import exchanged_stretches
 from tally.counting.slips.long_runs import longest_alike, longest_equal
 from tally.counting.slips.why_withheld import Why
 from tally.counting.twice.likely_places import echoes
@@ -35,7 +36,7 @@ from tally.records.questions.at_stake import (
 
 def tidy_stretches(canvass: Canvass, result: ContestResult, said: Sequence[Problem]) -> Iterator[Message]:
     """Yield a sentence for each, the most telling first, in piles of which no slip was `said`."""
-    for look in (_echoed, _heaps_echoed, _far_apart, _sorted_or_dragged, _from_the_top, _equal):
+    for look in (_echoed, _heaps_echoed, _far_apart, _sorted_or_dragged, _exchanged, _from_the_top, _equal):
         yield from look(canvass, result, said)
 
 
@@ -56,6 +57,26 @@ def _sorted_or_dragged(canvass: Canvass, result: ContestResult, said: Sequence[P
                     where=where,
                     count=len(numbers),
                     name=who.name,
+                    names=names,
+                )
+
+
+def _exchanged(canvass: Canvass, result: ContestResult, said: Sequence[Problem]) -> Iterator[Message]:
+    """Yield the stretches in which two people seem to have each other's marks, where that elects others."""
+    people, votes = result.contest.candidates, votes_of(result.count) if result.count else Counter()
+    for pile, marks in _as_they_lay(canvass, result, said).items():
+        for one in exchanged_stretches(marks):
+            moved = {one.loser: votes[one.loser] + one.votes, one.gainer: votes[one.gainer] - one.votes}
+            if names := concerned(result, votes, Counter({**votes, **moved})):
+                yield say(
+                    "抽几张原票看看：{pile} 第{first}张起的{count}张里，{gainer}比{loser}多{votes}票，别处却相反。"
+                    "要是这一段的两列对调了，关系到{names}的结果。",
+                    pile=pile,
+                    first=one.ballots[0] + 1,
+                    count=len(one.ballots),
+                    gainer=people[one.gainer].name,
+                    loser=people[one.loser].name,
+                    votes=one.votes,
                     names=names,
                 )
 

@@ -1,0 +1,52 @@
+"""Some rows of a sheet were pasted from one whose columns stand in another order."""
+
+from __future__ import annotations
+
+from itertools import combinations
+from math import comb
+from pathlib import Path
+from random import Random
+
+import numpy as np
+import pytest
+
+from building import a_workbook, ballot_rows
+from running import tally
+from tally.counting.slips.exchanged_stretch import exchanged_stretches
+from tally.domain.legend import Mark
+
+NAMES = ("王小满", "周谷雨", "何秋分", "陈大雪", "郑小暑")
+WAYS = {"○○○××": 28, "○○×○×": 24, "○×○○×": 14, "×○○○×": 14, "○×○×○": 6, "×○×○○": 6, "○○××○": 4}
+
+
+def a_hall(seed: int) -> list[list[str]]:
+    return [[*way] for way in Random(seed).sample([*WAYS], 96, counts=[*WAYS.values()])]
+
+
+def counted(ballots: list[list[str]], folder: Path) -> str:
+    a_workbook(folder / "票.xlsx", {"党委委员": ballot_rows(ballots, ("票号", *NAMES))})
+    run = tally("count", "票.xlsx", "--seats", 3, cwd=folder)
+    return run.out + run.err
+
+
+@pytest.mark.parametrize(("first", "rows"), [(4, 21), (40, 24), (78, 18)])
+def test_the_two_are_named_wherever_the_rows_lie(first: int, rows: int, tmp_path: Path) -> None:
+    ballots = a_hall(1)
+    for marks in ballots[first : first + rows]:
+        marks[2], marks[4] = marks[4], marks[2]
+    assert "郑小暑比何秋分多" in (said := counted(ballots, tmp_path)), said
+
+
+@pytest.mark.parametrize("by", [slice(0), slice(2, 3), slice(4, 5), slice(None)])
+def test_an_honest_pile_mixed_or_sorted(by: slice, tmp_path: Path) -> None:
+    assert "两列对调" not in counted(sorted(a_hall(1), key=lambda marks: marks[by]), tmp_path)
+
+
+def test_few_of_all_orders_of_one_pile_have_such_a_stretch() -> None:
+    """Every order of 6 ballots for one and 12 for the other, each followed by one for both."""
+    found = 0
+    for places in combinations(range(0, 36, 2), 6):
+        marks = np.full((2, 36), int(Mark.APPROVE), dtype=np.uint8)
+        marks[0, ::2], marks[0, places], marks[1, places] = Mark.OPPOSE, Mark.APPROVE, Mark.OPPOSE
+        found += bool(exchanged_stretches(marks))
+    assert 0 < 2000 * found < comb(18, 6)

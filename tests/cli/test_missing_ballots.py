@@ -130,3 +130,18 @@ def test_a_record_that_took_rows_for_the_ballots_collected_still_verifies(town: 
     path.write_bytes(canonical(record | {"check_code": check_code(record)}))
     (town / "out" / "journal.jsonl").unlink()  # it knows the record of this version
     assert tally("verify", cwd=town).status == 0
+
+
+@pytest.mark.parametrize(
+    ("given", "beside", "words"),
+    [
+        ("选票（上）.xlsx", "", "找不到“选票（下）”"),
+        ("东片后半.xlsx", "", "找不到“东片前半”"),
+        ("东片.xlsx", "机关.xlsx.crdownload", "旁边的 机关.xlsx.crdownload 没有读"),
+    ],
+)
+def test_a_trial_of_one_file_with_a_trace_of_another(given: str, beside: str, words: str, tmp_path: Path) -> None:
+    a_workbook(tmp_path / given, {"党委委员": ballot_rows(TEN)})
+    (tmp_path / (beside or "议程.pdf")).write_bytes(b"PK")
+    run = tally("count", given, "--seats", 3, cwd=tmp_path)
+    assert words in run.out + run.err

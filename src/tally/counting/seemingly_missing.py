@@ -23,6 +23,7 @@ from tally.counting.series import (
     PLAIN_NUMERALS,
     lacking_by_letter,
     lacking_by_range,
+    lacking_halves,
     lacking_in_series,
     lacking_of_so_many,
     one_by_one,
@@ -128,6 +129,7 @@ def seemingly_missing(
     lacking = lacking or lacking_in_series(pages) or lacking_by_letter({*map(called, files), *sheets})
     lacking = lacking or lacking_by_range({*map(called, files), *sheets})
     lacking = lacking or lacking_of_so_many({*map(called, files), *sheets})
+    lacking = lacking or lacking_halves({PurePosixPath(file).stem for file in files})
     lacking = lacking or next(filter(None, map(teams_without_numbers, numbers)), [])
     clue = say("找不到“{names}”；", names=first_few(lacking)) if lacking else NOTHING
     clue = say("没有给出 {files}；{more}", files=first_few(beside), more=NOTHING) if beside else clue

@@ -123,13 +123,15 @@ def slips_beside(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Unused]:
 
 def among_teams(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Message]:
     """Yield a sentence on what lies among a trial's files of several teams and may be all that came of one more: a
-    shortcut, a photograph. Where such things outnumber the teams, the folder serves other ends as well."""
+    shortcut, a photograph; beside a single file, half a download. Where such things outnumber the teams, the folder
+    serves other ends as well."""
     files = {Path(pile.name.partition(" › ")[0]) for result in canvass.results for pile in result.piles}
     known = {Path(one.place.partition(" › ")[0]) for one in (*canvass.remarks, *said)}
     stems = {file.stem for file in files}
     for home, teams in sorted(Counter(file.parent for file in files).items()):
         others = put_by_people(Path(), [home], _IN_PLACE_OF_A_SHEET) - known if teams > 1 else set()
         others -= {path for path in others if path.stem in stems}  # printed from these
+        others |= {*misnamed_workbooks([home], files)} - known  # a download that was not finished
         if 0 < len(others) <= teams:
             from tally.records.loose_texts import is_a_usual_paper
 

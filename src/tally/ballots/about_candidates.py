@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from tally.ballots.headings import folded
+from tally.ballots.heading_words import folded
 from tally.domain.legend import FAMILIES
 from tally.names.brackets import describes
 from tally.names.normalise import ADDED

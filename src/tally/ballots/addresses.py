@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 
-from tally.ballots.headings import HEADER_WITHIN, folded
+from tally.ballots.heading_words import HEADER_WITHIN, folded
 from tally.ballots.weighty_words import weight
 from tally.domain.regex import regex
 from tally.names.normalise import name_key

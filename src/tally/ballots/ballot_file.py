@@ -15,7 +15,7 @@ from tally.ballots.by_hand.labels import is_other_list
 from tally.ballots.by_hand.results import is_read, of_more_ballots
 from tally.ballots.by_hand.totals import not_their_own
 from tally.ballots.columnar.column_file import read_whole
-from tally.ballots.headings import COVER
+from tally.ballots.heading_words import COVER
 from tally.ballots.heaps.equal_ballots import added_by_heaps, most_added, too_many_added
 from tally.ballots.layouts.layout import Part, is_of
 from tally.ballots.layouts.tallies.tally_blocks import MOST_PILES, too_many_piles

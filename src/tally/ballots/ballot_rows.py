@@ -10,9 +10,7 @@ from tally.ballots.about_candidates import is_about
 from tally.ballots.ballot_columns import BALLOT_COLUMNS, times_of
 from tally.ballots.ballot_numbers import in_short, number_key, unlike_numbers
 from tally.ballots.foot import above_strange_foot, without_foot
-from tally.ballots.headings import (
-    Headings,
-)
+from tally.ballots.headings import Headings
 from tally.ballots.next_table import above_next_table
 from tally.ballots.remarks import says_blank
 from tally.ballots.suspicion import LISTED_AT_MOST, each

@@ -8,7 +8,8 @@ from functools import partial
 import numpy as np
 
 from tally.ballots.ballot_columns import TO_VOID
-from tally.ballots.headings import CHECKED, VALID, VOID, Headings, folded
+from tally.ballots.heading_words import CHECKED, VALID, VOID, folded
+from tally.ballots.headings import Headings
 from tally.ballots.remarks import Pile
 from tally.ballots.suspicion import each
 from tally.ballots.written_cells import Rows

@@ -14,7 +14,7 @@ import numpy.typing as npt
 
 from tally.ballots.ballot_numbers import number_key, shape
 from tally.ballots.bare_labels import bare_labels, below_the_totals
-from tally.ballots.headings import folded
+from tally.ballots.heading_words import folded
 from tally.ballots.remarks import says_blank, speaks_of_ballots
 from tally.ballots.suspicion import each
 from tally.domain.legend import WORDS, fold

@@ -12,7 +12,7 @@ from itertools import pairwise
 import numpy as np
 import numpy.typing as npt
 
-from tally.ballots.headings import BOOKKEEPING, COUNTING, folded
+from tally.ballots.heading_words import BOOKKEEPING, COUNTING, folded
 from tally.ballots.layouts.layout import WITHIN, kind_of, stands
 from tally.ballots.layouts.lists.names import headings_of_names
 from tally.ballots.next_table import tables_abreast

@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 from collections.abc import Container, Iterator, Mapping, Sequence
 from dataclasses import field
-from functools import lru_cache
 from typing import TypeVar
 
 from tally.ballots.ballot_columns import (
@@ -17,11 +16,21 @@ from tally.ballots.ballot_columns import (
 )
 from tally.ballots.belied_headings import headed_twice, holds_heaps, names_of_nobody
 from tally.ballots.form_headings import NUMBERED, noted_columns
+from tally.ballots.heading_words import (
+    BOOKKEEPING,
+    COUNTING,
+    HEADER_WITHIN,
+    NEVER_READ,
+    NOTES,
+    SIGNED,
+    VERDICTS,
+    folded,
+)
 from tally.ballots.parted_heading import parted_heading
+from tally.ballots.row_sums import all_figures, is_row_sum
 from tally.ballots.strange_column import strange_column
 from tally.domain.election import Contest
 from tally.domain.frozen import frozen
-from tally.domain.legend import WORDS, fold
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, info, place, warning
 from tally.domain.regex import regex
@@ -33,35 +42,6 @@ from tally.sheets.grid import Grid
 
 K = TypeVar("K")
 
-HEADER_WITHIN = 50
-SIGNED = regex(r"\s*(总?[监计唱记]票[人员]|录入[人员]?|复核人?)\s*[:：]")
-WRITE_IN, SIGN = "另选他人", "符号"  # 另选他人1, 另选他人1符号
-COVER = "封面"  # the first sheet of an entry workbook: the figures of the count, and who typed
-# The 票号 where there is no other, else never read.
-COUNTING = frozenset({"序号", "id", "no", "no.", "选票", "票型", "票序", "票次", "顺序号", "流水号"})
-NEVER_READ = frozenset({"行", "已选", "提示"})
-HINTS = ("缺票号", "票号重复", "超选", "空白票请在备注写明")  # what the entry workbook works out under 提示
-FILE_OF_ORIGIN = ("source.name", "源.名称", "来源文件", "文件名", "文件名称")  # added by programs that join files
-# What a counting table writes down for itself beside the ballots.
-BOOKKEEPING = frozenset(
-    {"录入人", "录入员", "录入时间", "录入日期", "复核人", "复核员", "核对人", "校对人", "时间", "日期", "组别", "小组"}
-    | {"计票组", "票箱", "箱号", "票箱号", "页码", "页", "代表团", "选区", "批次", "批号", "扫描时间"}
-    | {"监票人", "监票员", "计票人", "计票员", "唱票人", "审核人", *FILE_OF_ORIGIN}
-)
-# Verdicts on each ballot, by what a tick under them means: see `checked_columns`.
-CHECKED = frozenset(
-    {"是否复核", "是否核对", "有效/无效", "结论"}
-    | {done + result for done in ("复核", "核对", "校对", "审核", "校验", "检查", "判定") for result in ("", "结果")}
-)
-VALID = frozenset({"是否有效", "有效", "有效票", "有效性", "是否有效票", "有效否"})
-VOID = frozenset({"是否无效", "是否无效票", "是否废票", "是否作废"})
-OVERVOTED = frozenset({"是否超选", "是否多选", "超选", "多选", "超选否", "超选检查", "超选判断"})
-VERDICTS = CHECKED | VALID | VOID | OVERVOTED
-NOTES = frozenset({"说明", "情况", "情况说明", "核对情况", "附注"})  # the 备注 where there is no other, else never read
-_ROW_SUM = regex(
-    r"(不?赞成|不?同意|反对|弃权)[人票]?(个?数|合计)?|(选中|[已所]选|画|[画划打]?[○〇√×圈叉勾]的?|空[格白]?)[人票]?(个?数|合计)"
-    r"|已选|[合小总共]计|总数"
-)
 _TIERS = 5  # rows of headings
 _NUMBERED = regex(r"(?s)(\d+).*|\D+[(（](\d+)号?[)）]")
 _WRITE_IN = regex(r"(?:另选他?人|另推他人|推荐人选)(\d{0,3})(符号)?")
@@ -134,7 +114,7 @@ def read_headings(grid: Grid, contest: Contest) -> tuple[Headings | None, list[P
             problems.append(strange_column(grid, row, column, contest))
         elif not heading or heading in NEVER_READ or (counting and numbered):
             problems += unheaded(grid, row, column) if not heading else []
-        elif weighed and heading in UNSURE_TIMES and _all_figures(grid, column, range(row + 1, grid.rows)):
+        elif weighed and heading in UNSURE_TIMES and all_figures(grid, column, range(row + 1, grid.rows)):
             problems.append(not_used(grid, row, column))
         elif kind is not None:
             _put(single, kind, column, grid, row, problems)
@@ -217,35 +197,6 @@ def _headed_otherwise(grid: Grid, row: int, columns: Sequence[int], keys: Mappin
             found = say("这一行的序号或姓名，与各列的先后不同；已照第{row}行的姓名计", row=grid.row_number(row))
             return [warning("T219", grid.place(line), found, say("对照选票，看各列录的是谁的符号；没有错的不用改"))]
     return []
-
-
-def is_row_sum(grid: Grid, heading: str, column: int, rows: range) -> bool:
-    """Tell whether a column holds how many each ballot chose: figures under a heading that says so."""
-    return _ROW_SUM.fullmatch(heading) is not None and _all_figures(grid, column, rows)
-
-
-def row_sums(grid: Grid) -> set[int]:
-    """Return the columns that add up each ballot, behind others of names or signs: 赞成 heads many kinds of table."""
-    for row in grid.rows_with(lambda text: _ROW_SUM.fullmatch(folded(text)), HEADER_WITHIN, digits=False)[:1]:
-        headings, below = [*map(folded, grid.row_texts(row))], range(row + 1, grid.rows)
-        sums = {at for at, text in enumerate(headings) if text not in NEVER_READ and is_row_sum(grid, text, at, below)}
-        ticked = {text for at, text in enumerate(headings) if at not in sums}
-        sums = {at for at in sums if headings[at] not in ticked}  # else somebody's column of 赞成 without a tick
-        marks = (at for at in sums if headings[at] in WORDS)  # the only one under somebody's name
-        sums -= {at for at in marks if any(is_likely_name(folded(grid.text(up, at))) for up in range(row))}
-        before = range(min(sums, default=0))
-        signs = sum(fold(grid.text(row + 1, at)) in ("○", "×", "√") for at in before)
-        a_ballot = any(fold(grid.text(row, at)) in ("○", "×", "√") for at in before)
-        if (signs > 1 and not a_ballot) or sum(is_likely_name(headings[at]) for at in before) > 2:
-            return sums
-    return set()
-
-
-def _all_figures(grid: Grid, column: int, rows: range) -> bool:
-    """Tell whether figures are all that stands below a heading, which may come again on each page."""
-    own = grid.text(rows.start - 1, column).strip()
-    cells = (grid.text(row, column).strip() for row in rows)
-    return all(not cell or cell.isdecimal() or cell == own for cell in cells)
 
 
 def _has_figures(grid: Grid, column: int, row: int) -> bool:
@@ -371,18 +322,6 @@ def _no_row(grid: Grid, contest: Contest) -> Problem:
             names=tuple(candidate.name for candidate in contest.candidates[:3]),
         ),
     )
-
-
-@lru_cache(32768)  # every layout asks this of the same first rows
-def folded(text: str) -> str:
-    """Return a heading as it is compared: without spaces, in small letters.
-
-    >>> folded(" 票　号 "), folded("Ballot #")
-    ('票号', 'ballot#')
-    """
-    if text.isascii() and text.isalnum():
-        return text.lower()
-    return "".join(normalise(text).written.split()).lower() if text.strip() else ""
 
 
 def double_column(grid: Grid, row: int, column: int) -> Problem:

@@ -16,12 +16,8 @@ from tally.ballots.ballot_numbers import check_numbers
 from tally.ballots.ballot_rows import ballot_rows, empty_rows, unmarked_rows, without_number
 from tally.ballots.doubtful_signs import doubtful_signs
 from tally.ballots.foot import ballots_above, unlabelled_sums
-from tally.ballots.headings import (
-    SIGN,
-    WRITE_IN,
-    Headings,
-    read_headings,
-)
+from tally.ballots.heading_words import SIGN, WRITE_IN
+from tally.ballots.headings import Headings, read_headings
 from tally.ballots.heaps.equal_ballots import row_of_each_ballot, several_in_one, with_equal_ballots
 from tally.ballots.heaps.repeated_signs import repeated_signs
 from tally.ballots.other_signs import foreign_beside_names, foreign_signs, often, unread_marks

@@ -9,7 +9,8 @@ import numpy as np
 import numpy.typing as npt
 
 from tally.ballots.ballot_columns import ballot_column
-from tally.ballots.headings import Headings, folded
+from tally.ballots.heading_words import folded
+from tally.ballots.headings import Headings
 from tally.domain.message import say
 from tally.domain.problem import Problem, error
 from tally.sheets.grid import Grid

@@ -10,7 +10,7 @@ from dataclasses import replace
 import numpy as np
 
 from tally.ballots.ballot_columns import VOID_WORDS, ballot_column
-from tally.ballots.headings import folded
+from tally.ballots.heading_words import folded
 from tally.domain.election import Method
 from tally.domain.legend import EMPTY_BOXES, read_mark
 from tally.sheets.grid import Grid

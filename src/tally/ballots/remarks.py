@@ -18,7 +18,7 @@ import numpy.typing as npt
 from tally.ballots.addresses import masked
 from tally.ballots.ballot_columns import ballot_column
 from tally.ballots.ballot_numbers import number_key
-from tally.ballots.headings import HEADER_WITHIN, folded
+from tally.ballots.heading_words import HEADER_WITHIN, folded
 from tally.ballots.suspicion import each
 from tally.ballots.weighty_words import shortened
 from tally.domain.ballot import Batch, Choice

@@ -17,7 +17,7 @@ from tally.ballots.by_hand.results import is_of_an_earlier_vote, is_read
 from tally.ballots.by_hand.void import more_void
 from tally.ballots.by_hand.which_ballots import other_result, other_statements
 from tally.ballots.doubts.by_number import beside_numbers
-from tally.ballots.headings import COVER
+from tally.ballots.heading_words import COVER
 from tally.ballots.layouts.arranging import cut
 from tally.ballots.notes.in_names import withdrawn_in_list
 from tally.ballots.notes.other_people import other_list

@@ -11,7 +11,8 @@ import numpy.typing as npt
 
 from tally.ballots.ballot_columns import ballot_column
 from tally.ballots.form_headings import noted_columns
-from tally.ballots.headings import Headings, folded
+from tally.ballots.heading_words import folded
+from tally.ballots.headings import Headings
 from tally.ballots.singled_out import coloured_beside, singled_out
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, warning

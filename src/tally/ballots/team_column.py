@@ -9,7 +9,7 @@ from string import digits
 import numpy as np
 
 from tally.ballots.ballot_columns import NUMBER_HEADING
-from tally.ballots.headings import FILE_OF_ORIGIN, folded
+from tally.ballots.heading_words import FILE_OF_ORIGIN, folded
 from tally.ballots.other_team import WITHIN, team_called, teams_named
 from tally.ballots.traces.filled_down import MOST
 from tally.ballots.traces.number_order import number_order

@@ -8,7 +8,8 @@ from collections.abc import Iterable, Sequence
 import numpy as np
 import numpy.typing as npt
 
-from tally.ballots.headings import WRITE_IN, Headings
+from tally.ballots.heading_words import WRITE_IN
+from tally.ballots.headings import Headings
 from tally.ballots.suspicion import each
 from tally.domain.ballot import Choice, Marks, WriteIn
 from tally.domain.election import Contest, Method

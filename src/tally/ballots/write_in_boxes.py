@@ -14,7 +14,8 @@ from itertools import takewhile
 import numpy as np
 
 from tally.ballots.ballot_columns import NUMBER_HEADING
-from tally.ballots.headings import HEADER_WITHIN, SIGN, WRITE_IN, is_write_in
+from tally.ballots.heading_words import HEADER_WITHIN, SIGN, WRITE_IN
+from tally.ballots.headings import is_write_in
 from tally.domain.regex import regex
 from tally.sheets.grid import Codes, Grid, Texts
 from tally.sheets.table import Area

@@ -7,7 +7,7 @@ from dataclasses import replace
 
 import numpy as np
 
-from tally.ballots.headings import SIGN, WRITE_IN
+from tally.ballots.heading_words import SIGN, WRITE_IN
 from tally.counting.canvass import ContestResult, ranked_people
 from tally.counting.decide import could_change, decide
 from tally.counting.kernel import count, doubtful_ballots, judge_all, void_reasons

@@ -10,7 +10,7 @@ from dataclasses import replace
 import numpy as np
 
 from tally.ballots.ballot_numbers import number_key, row_number
-from tally.ballots.headings import WRITE_IN
+from tally.ballots.heading_words import WRITE_IN
 from tally.ballots.rulings.ruling_places import box_number, double
 from tally.ballots.unsigned_names import unprovided
 from tally.counting.doubt_bounds import is_open

@@ -7,7 +7,7 @@ from dataclasses import replace
 from typing import Any, TypeGuard
 
 from tally.ballots.ballot_columns import NUMBER_HEADING, REMARK_HEADING, VOID_HEADING, VOID_WORDS
-from tally.ballots.headings import SIGN, WRITE_IN
+from tally.ballots.heading_words import SIGN, WRITE_IN
 from tally.ballots.remarks import BLANK_BALLOT
 from tally.domain.election import Contest
 from tally.domain.frozen import frozen

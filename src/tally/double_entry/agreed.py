@@ -9,7 +9,7 @@ from itertools import islice
 
 from tally.ballots.ballot_file import AGREEMENT, AGREEMENT_HEADINGS
 from tally.ballots.files.paths import find_ballot_files
-from tally.ballots.headings import folded
+from tally.ballots.heading_words import folded
 from tally.ballots.notes.unused import Unused
 from tally.ballots.rulings.rulings_file import left_behind
 from tally.counting.kernel import count

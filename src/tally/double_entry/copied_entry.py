@@ -15,7 +15,7 @@ from pathlib import Path
 import numpy as np
 
 from tally.ballots.ballot_columns import REMARK_HEADING
-from tally.ballots.headings import COVER
+from tally.ballots.heading_words import COVER
 from tally.ballots.other_team import teams_named
 from tally.ballots.remarks import BLANK_BALLOT
 from tally.domain.ballot import Batch

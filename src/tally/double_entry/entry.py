@@ -13,7 +13,7 @@ import numpy as np
 
 from tally.ballots.ballot_columns import TIMES_HEADING, VOID_HEADING, meanings
 from tally.ballots.ballot_numbers import number_key
-from tally.ballots.headings import SIGN, WRITE_IN
+from tally.ballots.heading_words import SIGN, WRITE_IN
 from tally.ballots.notes.unused import Unused
 from tally.ballots.rulings.rulings_file import Rulings
 from tally.counting.piles import Counted, Scope, read_piles

@@ -8,7 +8,7 @@ from functools import partial
 
 from tally.ballots.ballot_numbers import in_short
 from tally.ballots.by_hand.cut_off import CutOff
-from tally.ballots.headings import SIGN
+from tally.ballots.heading_words import SIGN
 from tally.counting.canvass import ranked_people
 from tally.counting.kernel import count
 from tally.domain.ballot import Batch

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from tally.ballots.headings import folded
+from tally.ballots.heading_words import folded
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex

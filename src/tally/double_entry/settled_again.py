@@ -12,7 +12,7 @@ from pathlib import Path, PurePath
 
 from tally.ballots.ballot_file import AGREEMENT
 from tally.ballots.files.paths import SUFFIXES
-from tally.ballots.headings import COVER
+from tally.ballots.heading_words import COVER
 from tally.domain.count import AnyPile
 from tally.domain.election import Election, InputFile
 from tally.domain.frozen import frozen

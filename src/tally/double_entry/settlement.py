@@ -11,7 +11,7 @@ from tally.ballots.ballot_columns import (
     NUMBER_HEADING,
     REMARK_HEADING,
 )
-from tally.ballots.headings import WRITE_IN, folded
+from tally.ballots.heading_words import WRITE_IN, folded
 from tally.ballots.layouts.layout import Setting
 from tally.ballots.layouts.tallies.tally_sheet import tally_sheet
 from tally.ballots.matrix import read_matrix

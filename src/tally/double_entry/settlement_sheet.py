@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 
 from tally.ballots.ballot_columns import NUMBER_HEADING, meanings
-from tally.ballots.headings import SIGN, WRITE_IN
+from tally.ballots.heading_words import SIGN, WRITE_IN
 from tally.ballots.unfollowed.routine_words import own_names
 from tally.ballots.written_cells import no_name
 from tally.domain.election import Election, InputFile

@@ -8,7 +8,7 @@ from typing import TypeVar
 
 from tally.ballots.ballot_columns import NUMBER_HEADING, REMARK_HEADING
 from tally.ballots.ballot_numbers import in_short, number_key
-from tally.ballots.headings import WRITE_IN
+from tally.ballots.heading_words import WRITE_IN
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.ruling import Ruling, names_pile

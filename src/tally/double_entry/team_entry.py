@@ -8,7 +8,7 @@ from collections import Counter
 from collections.abc import Sequence
 from dataclasses import fields
 
-from tally.ballots.headings import WRITE_IN, folded
+from tally.ballots.heading_words import WRITE_IN, folded
 from tally.ballots.other_team import teams_named
 from tally.domain.count import CandidateCount, Tallied
 from tally.domain.election import Contest

@@ -13,7 +13,7 @@ from typing import Any
 
 import numpy as np
 
-from tally.ballots.headings import COVER, HEADER_WITHIN, NEVER_READ
+from tally.ballots.heading_words import COVER, HEADER_WITHIN, NEVER_READ
 from tally.ballots.rulings.rulings_file import SHEET as RULINGS
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, info, place

@@ -14,7 +14,7 @@ from itertools import product
 from pathlib import Path
 from typing import Any
 
-from tally.ballots.headings import HEADER_WITHIN
+from tally.ballots.heading_words import HEADER_WITHIN
 from tally.ballots.layouts.layout import kind_of
 from tally.domain.message import say
 from tally.domain.problem import Problem, info

@@ -20,7 +20,7 @@ from math import comb
 from pathlib import Path
 from typing import Any
 
-from tally.ballots.headings import COVER
+from tally.ballots.heading_words import COVER
 from tally.domain.ballot import Batch
 from tally.domain.election import Contest, Election
 from tally.domain.frozen import frozen

@@ -16,7 +16,7 @@ from typing import Any
 import numpy as np
 
 from tally.ballots.ballot_columns import NUMBER_HEADING, VOID_HEADING, VOID_WORDS
-from tally.ballots.headings import SIGN, WRITE_IN
+from tally.ballots.heading_words import SIGN, WRITE_IN
 from tally.counting.canvass import void_before_counting
 from tally.counting.piles import Counted, read_piles
 from tally.domain.ballot import VOID_REASONS, Batch, Choice

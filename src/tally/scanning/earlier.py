@@ -11,7 +11,7 @@ from pathlib import Path
 from tally.ballots.ballot_file import SCANNED_PAGES
 from tally.ballots.ballot_numbers import in_short
 from tally.ballots.foot import is_called_total
-from tally.ballots.headings import COVER, NEVER_READ
+from tally.ballots.heading_words import COVER, NEVER_READ
 from tally.ballots.rulings.rulings_file import FILE, open_lines, read_rulings
 from tally.ballots.rulings.rulings_file import SHEET as RULINGS
 from tally.counting.twice.scanned_twice import of_workbook

@@ -6,7 +6,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
-from tally.ballots.headings import SIGN
+from tally.ballots.heading_words import SIGN
 from tally.domain.frozen import frozen
 from tally.scanning.table_cells import LOOKS, brightness, find_cells
 

@@ -7,7 +7,7 @@ from dataclasses import replace
 from itertools import combinations
 from pathlib import Path
 
-from tally.ballots.headings import WRITE_IN
+from tally.ballots.heading_words import WRITE_IN
 from tally.domain.election import Contest, Election
 from tally.domain.frozen import frozen
 from tally.domain.message import say

@@ -8,7 +8,7 @@ from dataclasses import field, replace
 from enum import Enum
 from typing import TYPE_CHECKING, Any
 
-from tally.ballots.headings import SIGN
+from tally.ballots.heading_words import SIGN
 from tally.domain.frozen import frozen
 from tally.domain.message import Message
 from tally.scanning.form import BallotForm, FormCell

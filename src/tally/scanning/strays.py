@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from typing import TYPE_CHECKING, Any
 
-from tally.ballots.headings import SIGN
+from tally.ballots.heading_words import SIGN
 from tally.domain.frozen import frozen
 from tally.scanning.folds import printed_lines, without_folds
 from tally.scanning.form import SAME, BallotForm, Bare, FormCell

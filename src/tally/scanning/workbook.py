@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Any
 
 from tally.ballots.ballot_columns import NUMBER_HEADING, REMARK_HEADING, VOID_HEADING
 from tally.ballots.ballot_file import SCANNED_PAGES
-from tally.ballots.headings import COVER, SIGN, WRITE_IN
+from tally.ballots.heading_words import COVER, SIGN, WRITE_IN
 from tally.ballots.remarks import BLANK_BALLOT
 from tally.ballots.rulings.rulings_file import PICTURE, UNSURE
 from tally.ballots.rulings.rulings_file import SHEET as RULINGS

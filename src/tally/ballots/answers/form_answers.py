@@ -13,7 +13,7 @@ from tally.ballots.answers.moments import HandedIn, is_the_day, moment_in
 from tally.ballots.answers.senders import COUNTING, ONCE, TOOK, accounts, of_nobody, own_codes
 from tally.ballots.answers.unfinished import never_handed_in
 from tally.ballots.form_headings import NUMBERED, noted_columns
-from tally.ballots.headings import BOOKKEEPING, HEADER_WITHIN, folded
+from tally.ballots.heading_words import BOOKKEEPING, HEADER_WITHIN, folded
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning

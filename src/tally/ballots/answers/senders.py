@@ -9,7 +9,7 @@ from dataclasses import field
 
 from tally.ballots.answers.same_second import Answer, answer_of, beyond_chance
 from tally.ballots.form_headings import ACCOUNT, NUMBERED, WHO, noted_columns
-from tally.ballots.headings import folded
+from tally.ballots.heading_words import folded
 from tally.domain.election import Standing
 from tally.domain.frozen import frozen
 from tally.domain.message import say

@@ -39,7 +39,7 @@ from tally.ballots.hand_spellings import (
     stroke_by_stroke,
     without_names,
 )
-from tally.ballots.headings import COVER, folded
+from tally.ballots.heading_words import COVER, folded
 from tally.ballots.layouts.layout import kind_of
 from tally.ballots.layouts.tallies.tally_blocks import IN_STROKES
 from tally.ballots.other_team import A_PLACE

@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterator, Sequence
 from tally.ballots.by_hand.labels import is_other_list
 from tally.ballots.by_hand.results import teams_among
 from tally.ballots.by_hand.void import RECOUNT, is_a_slip
-from tally.ballots.headings import HEADER_WITHIN
+from tally.ballots.heading_words import HEADER_WITHIN
 from tally.ballots.notes.own_words import LOOK_FOR_MORE, most_ballots
 from tally.ballots.other_team import ANOTHER_BOX, teams_named
 from tally.domain.count import AnyPile

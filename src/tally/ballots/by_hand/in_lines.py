@@ -23,7 +23,7 @@ from tally.ballots.hand_spellings import (
     bare_key,
     in_figures,
 )
-from tally.ballots.headings import COUNTING, folded
+from tally.ballots.heading_words import COUNTING, folded
 from tally.ballots.layouts.layout import kind_of, stands
 from tally.domain.election import Contest
 from tally.domain.regex import regex

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from tally.ballots.foot import CHECK_OF_TOTALS, is_called_total
-from tally.ballots.headings import folded
+from tally.ballots.heading_words import folded
 from tally.ballots.layouts.layout import kind_of
 from tally.ballots.remarks import Cell
 from tally.domain.regex import regex

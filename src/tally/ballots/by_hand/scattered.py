@@ -14,7 +14,7 @@ from tally.ballots.hand_spellings import (
     bare_key,
     in_figures,
 )
-from tally.ballots.headings import folded
+from tally.ballots.heading_words import folded
 from tally.ballots.layouts.layout import kind_of
 from tally.ballots.remarks import Cell
 from tally.domain.election import Contest

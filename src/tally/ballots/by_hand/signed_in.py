@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from itertools import takewhile
 
-from tally.ballots.headings import HEADER_WITHIN
+from tally.ballots.heading_words import HEADER_WITHIN
 from tally.domain.legend import fold
 from tally.domain.regex import regex
 from tally.sheets.grid import Grid

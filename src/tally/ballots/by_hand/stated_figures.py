@@ -24,7 +24,7 @@ from tally.ballots.by_hand.other_present import (
 from tally.ballots.by_hand.results import REMEDY, all_approvals, is_read, surely_void
 from tally.ballots.by_hand.signed_in import ANOTHER_SITTING, signed_in
 from tally.ballots.by_hand.void import MORE_THAN_ISSUED, RECOUNT, perhaps_void
-from tally.ballots.headings import HEADER_WITHIN
+from tally.ballots.heading_words import HEADER_WITHIN
 from tally.ballots.layouts.layout import kind_of
 from tally.ballots.notes.other_occasion import of_another_congress
 from tally.ballots.notes.own_words import most_ballots

@@ -25,7 +25,7 @@ from tally.ballots.by_hand.results import (
     is_read,
     teams_among,
 )
-from tally.ballots.headings import COVER
+from tally.ballots.heading_words import COVER
 from tally.ballots.notes.own_words import most_ballots
 from tally.ballots.notes.stray_names import stray_names
 from tally.ballots.notes.write_in_labels import keys_written

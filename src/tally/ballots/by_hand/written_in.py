@@ -13,7 +13,7 @@ from tally.ballots.by_hand.answered import unless_counted
 from tally.ballots.by_hand.cut_off import approvals_written_in
 from tally.ballots.by_hand.labels import LINES, is_other_list
 from tally.ballots.by_hand.results import REMEDY, all_approvals
-from tally.ballots.headings import WRITE_IN
+from tally.ballots.heading_words import WRITE_IN
 from tally.ballots.layouts.arranging import turned
 from tally.ballots.layouts.layout import keys_of
 from tally.domain.ballot import Batch

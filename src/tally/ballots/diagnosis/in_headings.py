@@ -9,7 +9,7 @@ from itertools import chain
 
 import numpy as np
 
-from tally.ballots.headings import folded
+from tally.ballots.heading_words import folded
 from tally.ballots.layouts.exceptions import REST
 from tally.ballots.layouts.layout import WITHIN, hits, keys_of, kind_of, named_contest, rows_naming, stands
 from tally.ballots.layouts.long import SIGNS, headings_of

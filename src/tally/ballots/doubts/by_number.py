@@ -11,7 +11,7 @@ import numpy as np
 
 from tally.ballots.ballot_numbers import number_key
 from tally.ballots.doubts.set_apart import is_a_mark, is_plain
-from tally.ballots.headings import HEADER_WITHIN
+from tally.ballots.heading_words import HEADER_WITHIN
 from tally.ballots.layouts.layout import kind_of
 from tally.ballots.remarks import Cell, Pile, is_settled, says_blank, says_faulty, says_void, void_already
 from tally.ballots.unfollowed.routine_words import is_routine

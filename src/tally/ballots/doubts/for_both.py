@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from tally.ballots.ballot_columns import NUMBER_HEADING, VOID_HEADING
-from tally.ballots.headings import HEADER_WITHIN, WRITE_IN
+from tally.ballots.heading_words import HEADER_WITHIN, WRITE_IN
 from tally.ballots.layouts.whose_columns import OF_BOTH
 from tally.ballots.remarks import Pile
 from tally.domain.ballot import Batch

@@ -13,7 +13,8 @@ import numpy as np
 
 from tally.ballots.ballot_columns import TIMES_HEADING, TO_VOID, VOID_HEADING
 from tally.ballots.ballot_numbers import in_short, number_key
-from tally.ballots.headings import BOOKKEEPING, CHECKED, WRITE_IN, folded, is_write_in
+from tally.ballots.heading_words import BOOKKEEPING, CHECKED, WRITE_IN, folded
+from tally.ballots.headings import is_write_in
 from tally.ballots.layouts.arranging import turned
 from tally.ballots.layouts.layout import kind_of
 from tally.ballots.layouts.office_titles import committees_in

@@ -11,7 +11,7 @@ from collections.abc import Iterator, Sequence
 import numpy as np
 
 from tally.ballots.ballot_numbers import in_short
-from tally.ballots.headings import COUNTING, folded
+from tally.ballots.heading_words import COUNTING, folded
 from tally.ballots.remarks import Pile
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning

@@ -12,7 +12,7 @@ import numpy as np
 
 from tally.ballots.foot import Rows
 from tally.ballots.hand_spellings import are_strokes, in_figures
-from tally.ballots.headings import BOOKKEEPING, HEADER_WITHIN, HINTS, NEVER_READ, folded, row_sums
+from tally.ballots.heading_words import BOOKKEEPING, HEADER_WITHIN, HINTS, NEVER_READ, folded
 from tally.ballots.heaps.equal_ballots import several_in_remark
 from tally.ballots.layouts.layout import Part
 from tally.ballots.layouts.tallies.number_labels import is_label
@@ -21,6 +21,7 @@ from tally.ballots.layouts.tallies.tally_cells import as_read
 from tally.ballots.layouts.tallies.team_names import is_sum
 from tally.ballots.notes.own_words import most_ballots
 from tally.ballots.remarks import Cell, Pile
+from tally.ballots.row_sums import row_sums
 from tally.ballots.tally_checks.summary import team_columns
 from tally.ballots.tally_checks.team_figures import OF_A_TEAM
 from tally.ballots.unfollowed.harmless import is_harmless

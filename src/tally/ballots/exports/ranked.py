@@ -17,7 +17,8 @@ from tally.ballots.exports.choices import left_out, pool, which
 from tally.ballots.exports.columns_of_marks import column_called, read_by_profile
 from tally.ballots.exports.headed_columns import heading_row
 from tally.ballots.foot import without_foot
-from tally.ballots.headings import double_column, folded
+from tally.ballots.heading_words import folded
+from tally.ballots.headings import double_column
 from tally.ballots.heaps.equal_ballots import ballots_of_rows, withheld
 from tally.ballots.layouts.arranging import Matrix
 from tally.ballots.layouts.layout import ABSTAIN, APPROVE, WITHIN, Part, Setting, keys_of, kind_of, last_filled

@@ -11,7 +11,8 @@ import numpy as np
 
 from tally.ballots.ballot_columns import ballot_column
 from tally.ballots.foot import Rows
-from tally.ballots.headings import CHECKED, VALID, VERDICTS, folded, is_write_in
+from tally.ballots.heading_words import CHECKED, VALID, VERDICTS, folded
+from tally.ballots.headings import is_write_in
 from tally.ballots.layouts.layout import Setting, stands
 from tally.domain.legend import Mark, read_mark
 from tally.domain.message import say

@@ -17,7 +17,7 @@ from tally.ballots.by_hand.figures import noted_for_each
 from tally.ballots.by_hand.results import is_of_an_earlier_vote
 from tally.ballots.by_hand.which_ballots import may_state, other_result, other_statements
 from tally.ballots.files.versions import called
-from tally.ballots.headings import COVER, HEADER_WITHIN
+from tally.ballots.heading_words import COVER, HEADER_WITHIN
 from tally.ballots.layouts.layout import kind_of, stands
 from tally.ballots.notes.in_names import withdrawn_in_list
 from tally.ballots.notes.own_words import headless, other_cover

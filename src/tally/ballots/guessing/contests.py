@@ -29,12 +29,8 @@ from tally.ballots.guessing.people import (
     sole_contest,
 )
 from tally.ballots.guessing.tables import from_their_numbers, has_votes_down, under_titles, votes_to_the_right
-from tally.ballots.headings import (
-    NEVER_READ,
-    folded,
-    more_than_a_name,
-    row_sums,
-)
+from tally.ballots.heading_words import NEVER_READ, folded
+from tally.ballots.headings import more_than_a_name
 from tally.ballots.layouts.arranging import cut, turned
 from tally.ballots.layouts.forms.margins import row_of_questions
 from tally.ballots.layouts.layout import WITHIN, kind_of
@@ -45,6 +41,7 @@ from tally.ballots.layouts.office_titles import OFFICE, office_in, offices_by_ro
 from tally.ballots.layouts.tallies.tally_blocks import blocks_of
 from tally.ballots.layouts.three_headings import ANSWERS, heading_lines
 from tally.ballots.office_prefixes import PREFIXED
+from tally.ballots.row_sums import row_sums
 from tally.ballots.which_layout import in_usual_words
 from tally.domain.election import Contest
 from tally.domain.message import say

@@ -16,10 +16,7 @@ from tally.ballots.guessing.people import (
     may_be_person,
     sole_contest,
 )
-from tally.ballots.headings import (
-    COUNTING,
-    folded,
-)
+from tally.ballots.heading_words import COUNTING, folded
 from tally.ballots.layouts.forms.ticks import are_votes
 from tally.ballots.layouts.layout import WITHIN, kind_of
 from tally.ballots.layouts.lists.listed_names import names_in

@@ -9,15 +9,8 @@ import numpy as np
 import numpy.typing as npt
 
 from tally.ballots.about_candidates import tells_of_people
-from tally.ballots.headings import (
-    BOOKKEEPING,
-    COUNTING,
-    NEVER_READ,
-    SIGNED,
-    VERDICTS,
-    folded,
-    is_write_in,
-)
+from tally.ballots.heading_words import BOOKKEEPING, COUNTING, NEVER_READ, SIGNED, VERDICTS, folded
+from tally.ballots.headings import is_write_in
 from tally.ballots.layouts.layout import WITHIN, kind_of
 from tally.ballots.layouts.three_headings import ANSWERS
 from tally.domain.election import Contest

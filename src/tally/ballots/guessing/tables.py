@@ -7,7 +7,7 @@ from itertools import pairwise, product
 import numpy as np
 
 from tally.ballots.guessing.people import is_a_name
-from tally.ballots.headings import COUNTING, folded
+from tally.ballots.heading_words import COUNTING, folded
 from tally.ballots.layouts.arranging import cut
 from tally.ballots.layouts.layout import WITHIN, kind_of
 from tally.ballots.layouts.office_titles import office_in

@@ -9,7 +9,8 @@ import numpy as np
 
 from tally.ballots.ballot_columns import TIMES_HEADING, UNSURE_TIMES, times_of
 from tally.ballots.foot import Rows
-from tally.ballots.headings import BOOKKEEPING, NEVER_READ, NOTES, Headings, folded
+from tally.ballots.heading_words import BOOKKEEPING, NEVER_READ, NOTES, folded
+from tally.ballots.headings import Headings
 from tally.ballots.heaps.heap_sizes import MOST_KINDS, MOSTLY, SORTED, doubted_sizes
 from tally.ballots.heaps.mixed_heaps import some_of_a_heap, void_for_some, written_on_some
 from tally.ballots.heaps.several_numbers import A_HEAP, several_numbers

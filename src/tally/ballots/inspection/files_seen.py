@@ -24,7 +24,8 @@ from tally.ballots.files.paths import find_ballot_files
 from tally.ballots.guessing.contests import guess_contests, seats_said
 from tally.ballots.guessing.people import may_be_person
 from tally.ballots.guessing.tables import first_of_figures
-from tally.ballots.headings import COVER, read_headings
+from tally.ballots.heading_words import COVER
+from tally.ballots.headings import read_headings
 from tally.ballots.inspection.odd_headings import odd_headings
 from tally.ballots.layouts.arranging import within
 from tally.ballots.layouts.layout import ABSTAIN, Part, Setting, is_of

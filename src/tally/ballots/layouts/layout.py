@@ -10,7 +10,7 @@ from pathlib import Path
 import numpy as np
 
 from tally.ballots.ballot_columns import ballot_column
-from tally.ballots.headings import folded
+from tally.ballots.heading_words import folded
 from tally.domain.count import Tallied
 from tally.domain.election import Contest, Method
 from tally.domain.frozen import frozen

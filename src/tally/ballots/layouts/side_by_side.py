@@ -10,7 +10,8 @@ from itertools import product
 import numpy as np
 
 from tally.ballots.ballot_columns import BALLOT_COLUMNS, is_of_the_row
-from tally.ballots.headings import COUNTING, folded, is_write_in
+from tally.ballots.heading_words import COUNTING, folded
+from tally.ballots.headings import is_write_in
 from tally.ballots.layouts.arranging import cut
 from tally.ballots.layouts.layout import (
     WITHIN,

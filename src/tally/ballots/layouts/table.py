@@ -15,7 +15,8 @@ from tally.ballots.about_candidates import PERSONAL
 from tally.ballots.ballot_columns import SURE_TIMES
 from tally.ballots.ballot_numbers import number_key
 from tally.ballots.foot import Rows, above_foot, ballots_above, is_labelled, is_note
-from tally.ballots.headings import COUNTING, folded, is_write_in, not_used, unheaded
+from tally.ballots.heading_words import COUNTING, folded
+from tally.ballots.headings import is_write_in, not_used, unheaded
 from tally.ballots.layouts.arranging import Matrix, cut, turned
 from tally.ballots.layouts.layout import (
     WITHIN,

@@ -9,7 +9,8 @@ import numpy.typing as npt
 
 from tally.ballots.ballot_columns import BALLOT_COLUMNS
 from tally.ballots.foot import ballots_above, is_note, without_foot
-from tally.ballots.headings import folded, heading_above, unheaded, without_column
+from tally.ballots.heading_words import folded
+from tally.ballots.headings import heading_above, unheaded, without_column
 from tally.ballots.layouts.arranging import Matrix, cut, turned
 from tally.ballots.layouts.layout import (
     ABSTAIN,

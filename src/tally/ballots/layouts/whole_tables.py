@@ -11,7 +11,8 @@ from itertools import filterfalse
 
 import numpy as np
 
-from tally.ballots.headings import BOOKKEEPING, COUNTING, WRITE_IN, folded, is_write_in
+from tally.ballots.heading_words import BOOKKEEPING, COUNTING, WRITE_IN, folded
+from tally.ballots.headings import is_write_in
 from tally.ballots.layouts.arranging import cut
 from tally.ballots.layouts.layout import WITHIN, Part, Setting, kind_of
 from tally.ballots.layouts.office_titles import committees_in, titled

@@ -6,7 +6,8 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import pairwise
 
 from tally.ballots.ballot_columns import BALLOT_COLUMNS, with_times, with_void
-from tally.ballots.headings import BOOKKEEPING, COUNTING, NEVER_READ, VERDICTS, folded, unheaded
+from tally.ballots.heading_words import BOOKKEEPING, COUNTING, NEVER_READ, VERDICTS, folded
+from tally.ballots.headings import unheaded
 from tally.ballots.layouts.layout import (
     is_of,
     kind_of,

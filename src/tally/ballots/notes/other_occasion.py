@@ -9,7 +9,7 @@ from pathlib import PurePosixPath
 import numpy as np
 
 from tally.ballots.form_headings import noted_columns
-from tally.ballots.headings import folded
+from tally.ballots.heading_words import folded
 from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile
 from tally.domain.election import Election

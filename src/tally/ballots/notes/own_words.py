@@ -10,7 +10,7 @@ import numpy as np
 
 from tally.ballots.ballot_columns import ballot_column
 from tally.ballots.hand_spellings import in_figures
-from tally.ballots.headings import HEADER_WITHIN, WRITE_IN, folded
+from tally.ballots.heading_words import HEADER_WITHIN, WRITE_IN, folded
 from tally.ballots.remarks import Pile
 from tally.domain.election import Contest, Election
 from tally.domain.legend import Legend, Mark, fold

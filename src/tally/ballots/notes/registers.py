@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterator, Sequence
 
-from tally.ballots.headings import HEADER_WITHIN
+from tally.ballots.heading_words import HEADER_WITHIN
 from tally.ballots.remarks import Pile, is_settled, says_faulty, says_void, void_already
 from tally.domain.election import Contest
 from tally.domain.legend import fold

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from tally.ballots.headings import CHECKED, HEADER_WITHIN, folded
+from tally.ballots.heading_words import CHECKED, HEADER_WITHIN, folded
 from tally.ballots.layouts.layout import kind_of
 from tally.domain.election import Contest, Election
 from tally.domain.kinds import Stage

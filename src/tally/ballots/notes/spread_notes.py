@@ -10,7 +10,7 @@ from collections.abc import Iterator, Sequence
 from operator import lt
 
 from tally.ballots.ballot_columns import ballot_column
-from tally.ballots.headings import folded
+from tally.ballots.heading_words import folded
 from tally.ballots.remarks import Pile, is_settled, void_already
 from tally.ballots.unfollowed.pointed_notes import rows_around
 from tally.domain.election import Contest

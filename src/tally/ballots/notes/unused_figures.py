@@ -8,7 +8,7 @@ from collections.abc import Iterator, Sequence
 import numpy as np
 
 from tally.ballots.about_candidates import PERSONAL
-from tally.ballots.headings import folded
+from tally.ballots.heading_words import folded
 from tally.ballots.layouts.tallies.tally_blocks import blocks_of
 from tally.ballots.notes.unused import Unused, quoted_line
 from tally.domain.count import Tallied

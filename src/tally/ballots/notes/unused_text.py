@@ -12,7 +12,8 @@ from tally.ballots.answers.senders import TOOK
 from tally.ballots.ballot_columns import REMARK_HEADING
 from tally.ballots.foot import is_called_total
 from tally.ballots.form_headings import ACCOUNT
-from tally.ballots.headings import HINTS, NEVER_READ, folded, is_write_in
+from tally.ballots.heading_words import HINTS, NEVER_READ, folded
+from tally.ballots.headings import is_write_in
 from tally.ballots.layouts.layout import kind_of
 from tally.ballots.layouts.tallies.number_labels import is_label
 from tally.ballots.layouts.tallies.tally_blocks import blocks_of

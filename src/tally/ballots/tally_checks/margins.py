@@ -10,7 +10,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from tally.ballots.by_hand.results import REMEDY
 from tally.ballots.hand_spellings import in_figures
-from tally.ballots.headings import folded
+from tally.ballots.heading_words import folded
 from tally.ballots.layouts.tallies.tally_blocks import FIGURES, IN_STROKES
 from tally.ballots.layouts.tallies.tally_cells import figure_in
 from tally.ballots.layouts.tallies.team_names import COUNTED_AGAIN

@@ -11,7 +11,7 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 
 from tally.ballots.form_headings import A_NUMBER, NUMBERED, UNANSWERED, noted_columns
-from tally.ballots.headings import BOOKKEEPING, COUNTING, NEVER_READ, folded
+from tally.ballots.heading_words import BOOKKEEPING, COUNTING, NEVER_READ, folded
 from tally.ballots.unfollowed.harmless import is_harmless
 from tally.ballots.unfollowed.unread_words import not_followed
 from tally.domain.message import say

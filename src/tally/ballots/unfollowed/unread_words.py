@@ -17,7 +17,8 @@ from tally.ballots.addresses import without_addresses
 from tally.ballots.ballot_columns import NUMBER_HEADING, REMARK_HEADING, SURE_TIMES, VOID_HEADING, ballot_column
 from tally.ballots.ballot_numbers import number_key
 from tally.ballots.form_headings import noted_columns
-from tally.ballots.headings import BOOKKEEPING, HEADER_WITHIN, folded, is_write_in
+from tally.ballots.heading_words import BOOKKEEPING, HEADER_WITHIN, folded
+from tally.ballots.headings import is_write_in
 from tally.ballots.remarks import (
     BLANK_BALLOT,
     Cell,

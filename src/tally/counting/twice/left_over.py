@@ -12,7 +12,7 @@ from math import comb, prod
 
 from tally.ballots.ballot_columns import VOID_HEADING
 from tally.ballots.ballot_numbers import in_short
-from tally.ballots.headings import WRITE_IN
+from tally.ballots.heading_words import WRITE_IN
 from tally.counting.patterns import MARKS_KEPT, Beside
 from tally.counting.pieces import PileCount
 from tally.counting.slips.exchanged import ONCE_IN

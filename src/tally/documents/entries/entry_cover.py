@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
-from tally.ballots.headings import COVER
+from tally.ballots.heading_words import COVER
 from tally.ballots.unfollowed.routine_words import HELP, VERDICTS
 from tally.documents.printed_sheets import print_on_a4
 from tally.documents.workbooks import keep_text

@@ -10,7 +10,7 @@ from types import MappingProxyType
 from typing import TYPE_CHECKING
 
 from tally.ballots.ballot_columns import NUMBER_HEADING, REMARK_HEADING, VOID_HEADING, VOID_WORDS
-from tally.ballots.headings import HINTS, SIGN, WRITE_IN
+from tally.ballots.heading_words import HINTS, SIGN, WRITE_IN
 from tally.ballots.rulings.rulings_file import COLUMNS as RULING_COLUMNS
 from tally.ballots.rulings.rulings_file import SHEET as RULINGS
 from tally.documents.entries.ballot_sheets import cell_value, sheet_title

@@ -19,7 +19,7 @@ from tally.ballots.by_hand.labels import is_other_list
 from tally.ballots.by_hand.other_present import COUNT_HEADS
 from tally.ballots.by_hand.which_ballots import may_state, other_statements
 from tally.ballots.doubts.by_number import beside_numbers
-from tally.ballots.headings import HEADER_WITHIN
+from tally.ballots.heading_words import HEADER_WITHIN
 from tally.ballots.layouts.layout import kind_of, stands
 from tally.ballots.notes.other_seats import other_seats_in
 from tally.ballots.notes.own_words import headless

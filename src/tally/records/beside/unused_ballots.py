@@ -17,7 +17,7 @@ from pathlib import Path
 from tally.ballots.ballot_columns import TO_VOID
 from tally.ballots.by_hand.figures import noted_for_each
 from tally.ballots.by_hand.which_ballots import other_result
-from tally.ballots.headings import COVER, HEADER_WITHIN
+from tally.ballots.heading_words import COVER, HEADER_WITHIN
 from tally.ballots.other_team import are_other_teams, teams_named
 from tally.ballots.rulings.rulings_file import SHEETS, holds_rulings, is_a_blank_form, read_rulings
 from tally.counting.canvass import ranked_people

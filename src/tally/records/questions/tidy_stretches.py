@@ -66,8 +66,9 @@ def _exchanged(canvass: Canvass, result: ContestResult, said: Sequence[Problem])
     people, votes = result.contest.candidates, votes_of(result.count) if result.count else Counter()
     for pile, marks in _as_they_lay(canvass, result, said).items():
         for one in exchanged_stretches(marks):
-            moved = {one.loser: votes[one.loser] + one.votes, one.gainer: votes[one.gainer] - one.votes}
-            if names := concerned(result, votes, Counter({**votes, **moved})):
+            moved = votes.copy()
+            moved.update({one.loser: one.votes, one.gainer: -one.votes})
+            if names := concerned(result, votes, moved):
                 yield say(
                     "抽几张原票看看：{pile} 第{first}张起的{count}张里，{gainer}比{loser}多{votes}票，别处却相反。"
                     "要是这一段的两列对调了，关系到{names}的结果。",

@@ -6,7 +6,8 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import takewhile
 
 from tally.ballots.ballot_columns import BALLOT_COLUMNS, TO_VOID
-from tally.ballots.headings import COUNTING, folded, is_write_in
+from tally.ballots.heading_words import COUNTING, folded
+from tally.ballots.headings import is_write_in
 from tally.ballots.layouts.forms.questions import Question
 from tally.ballots.layouts.layout import kind_of
 from tally.domain.message import say

@@ -14,7 +14,7 @@ import numpy as np
 from tally.ballots.ballot_columns import OF_VALIDITY
 from tally.ballots.belied_headings import names_of_nobody
 from tally.ballots.form_headings import noted_columns
-from tally.ballots.headings import folded
+from tally.ballots.heading_words import folded
 from tally.ballots.layouts.forms.columns import (
     asked_twice,
     headed_twice,

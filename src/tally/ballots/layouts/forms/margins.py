@@ -10,10 +10,12 @@ from itertools import islice, pairwise
 
 from tally.ballots.ballot_columns import BALLOT_COLUMNS
 from tally.ballots.form_headings import noted_columns
-from tally.ballots.headings import BOOKKEEPING, CHECKED, COUNTING, VALID, folded, is_row_sum, is_write_in
+from tally.ballots.heading_words import BOOKKEEPING, CHECKED, COUNTING, VALID, folded
+from tally.ballots.headings import is_write_in
 from tally.ballots.layouts.arranging import cut
 from tally.ballots.layouts.layout import WITHIN, kind_of
 from tally.ballots.layouts.office_titles import OFFICE, titled
+from tally.ballots.row_sums import is_row_sum
 from tally.ballots.team_column import is_team_heading
 from tally.domain.election import Contest
 from tally.domain.legend import fold

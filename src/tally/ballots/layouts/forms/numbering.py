@@ -11,7 +11,7 @@ from dataclasses import replace
 from tally.ballots.ballot_columns import NUMBER_HEADING, UNSURE_TIMES, ballot_column
 from tally.ballots.ballot_numbers import number_key
 from tally.ballots.form_headings import ACCOUNT, NUMBERED, UNANSWERED
-from tally.ballots.headings import COUNTING, folded
+from tally.ballots.heading_words import COUNTING, folded
 from tally.ballots.layouts.arranging import headed
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, warning

@@ -8,7 +8,7 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from tally.ballots.ballot_columns import BALLOT_COLUMNS
 from tally.ballots.form_headings import AFTER_A_NUMBER, question_number
-from tally.ballots.headings import WRITE_IN, folded
+from tally.ballots.heading_words import WRITE_IN, folded
 from tally.ballots.layouts.layout import (
     hits,
     keys_of,

@@ -7,7 +7,8 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from tally.ballots.form_headings import UNANSWERED
-from tally.ballots.headings import SIGN, WRITE_IN, is_write_in
+from tally.ballots.heading_words import SIGN, WRITE_IN
+from tally.ballots.headings import is_write_in
 from tally.ballots.layouts.arranging import headed
 from tally.ballots.layouts.forms.questions import Question
 from tally.ballots.layouts.forms.strays import person_in

@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 from pathlib import PurePosixPath
 
-from tally.ballots.headings import folded
+from tally.ballots.heading_words import folded
 from tally.ballots.layouts.layout import APPROVE, OPPOSE, keys_of
 from tally.ballots.layouts.lists.asked_for import is_negated, says_more
 from tally.ballots.layouts.lists.listed_names import read_names

@@ -7,7 +7,8 @@ from dataclasses import replace
 from functools import lru_cache
 
 from tally.ballots.ballot_columns import BALLOT_COLUMNS
-from tally.ballots.headings import COUNTING, folded, unheaded
+from tally.ballots.heading_words import COUNTING, folded
+from tally.ballots.headings import unheaded
 from tally.ballots.layouts.layout import (
     ABSTAIN,
     APPROVE,

@@ -12,7 +12,8 @@ from tally.ballots.ballot_columns import OF_VALIDITY, REMARK_HEADING, is_of_the_
 from tally.ballots.ballot_numbers import unlike_numbers
 from tally.ballots.ballot_rows import blank_between, empty_row, untyped_ballot
 from tally.ballots.foot import Rows, above_foot, ballots_above
-from tally.ballots.headings import SIGN, WRITE_IN, is_write_in
+from tally.ballots.heading_words import SIGN, WRITE_IN
+from tally.ballots.headings import is_write_in
 from tally.ballots.layouts.arranging import Matrix
 from tally.ballots.layouts.layout import (
     ABSTAIN,

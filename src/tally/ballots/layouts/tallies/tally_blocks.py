@@ -8,7 +8,7 @@ from itertools import pairwise
 
 import numpy as np
 
-from tally.ballots.headings import folded
+from tally.ballots.heading_words import folded
 from tally.ballots.layouts.layout import kind_of
 from tally.ballots.layouts.tallies.gaps import only_a_gap
 from tally.ballots.layouts.tallies.number_labels import NUMBERS, number_said

@@ -12,7 +12,7 @@ from itertools import chain, islice
 
 from tally.ballots.about_candidates import PERSONAL
 from tally.ballots.hand_spellings import in_figures
-from tally.ballots.headings import folded
+from tally.ballots.heading_words import folded
 from tally.ballots.layouts.layout import WITHIN, Part, Setting, best_contest, keys_of, kind_of, named_contest
 from tally.ballots.layouts.tallies.tally_blocks import FIGURES, WRITE_INS, Block, blocks_of, figure_of, votes_column
 from tally.ballots.layouts.tallies.tally_cells import has_numbers

@@ -9,7 +9,7 @@ import re
 from collections.abc import Iterator, Sequence
 from itertools import chain
 
-from tally.ballots.headings import folded
+from tally.ballots.heading_words import folded
 from tally.ballots.layouts.layout import kind_of
 from tally.ballots.layouts.office_titles import office_in
 from tally.ballots.layouts.tallies.number_labels import is_label

@@ -7,7 +7,7 @@ from dataclasses import replace
 
 import numpy as np
 
-from tally.ballots.headings import folded
+from tally.ballots.heading_words import folded
 from tally.ballots.layouts.layout import keys_of
 from tally.ballots.layouts.tallies.number_labels import NUMBERS, is_label
 from tally.ballots.layouts.tallies.tallied_names import (

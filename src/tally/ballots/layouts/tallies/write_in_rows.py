@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 
 from tally.ballots.about_candidates import PERSONAL
-from tally.ballots.headings import folded
+from tally.ballots.heading_words import folded
 from tally.ballots.layouts.layout import kind_of
 from tally.ballots.layouts.tallies.tally_blocks import Block, votes_column, write_in_label
 from tally.domain.message import say

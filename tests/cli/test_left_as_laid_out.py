@@ -202,3 +202,14 @@ def test_one_heap_in_a_sign_that_is_not_prescribed(tmp_path: Path) -> None:
     rows = ballot_rows([(*"√√√×", "4"), (*"○○×○", "6")], (*HEADER[:5], "张数"))
     a_workbook(a_folder(tmp_path) / "票.xlsx", {"党委委员": rows})
     assert "T681" in codes(tally("count", "票.xlsx", cwd=tmp_path))
+
+
+@pytest.mark.parametrize(("word", "asked"), [("同意", True), ("赞成", False)])
+def test_a_word_that_signs_a_difference_off(word: str, asked: bool, tmp_path: Path) -> None:
+    edit_settings(a_folder(tmp_path), ("[method]", '[method]\nforeign_marks = "read"'))
+    for name, sign in (("a", "×"), ("b", "○")):
+        a_workbook(tmp_path / f"{name}.xlsx", {"党委委员": ballot_rows([f"○○{sign}×", *TEN[1:]])})
+    tally("reconcile", "a.xlsx", "b.xlsx", "--out", "核对.xlsx", cwd=tmp_path)
+    settled(tmp_path / "核对.xlsx", [word])
+    run = tally("reconcile", "a.xlsx", "b.xlsx", "--apply", "核对.xlsx", "--out", "定.xlsx", cwd=tmp_path)
+    assert (run.status, "已当作票上这一格画的符号" in run.err) == (0, asked)

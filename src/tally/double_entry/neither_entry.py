@@ -20,6 +20,7 @@ from tally.domain.problem import Problem, warning
 from tally.double_entry.difference import Difference, Found
 from tally.double_entry.entry import Entry, Typed
 
+_SIGNING_OFF = frozenset({"√", "同意", "是"})  # approve where other signs are read, and also say "checked"
 _DRAGGED = 3  # cells with one and the same third reading
 
 
@@ -74,8 +75,8 @@ def ticked_off(
     entries: Sequence[Entry],
     election: Election,
 ) -> Iterator[Problem]:
-    """Warn where 核定 has no sign but √, which may say "checked", or none but 1 and 2, which may name an entry and
-    would then mean other marks (T613); of one or two cells only where the entries elect different people."""
+    """Warn where 核定 has no sign but √ or 同意, which may say "checked", or none but 1 and 2, which may name an
+    entry and would then mean other marks (T613); of one or two cells only where the entries elect different people."""
     people = {who.key for who in contest.candidates}
     of_marks = (one for one in differences if one.column in people or one.column.endswith(SIGN))
     cells = [(one, text) for one in of_marks if (text := fold(settled[id(one)])) not in ("甲", "乙")]
@@ -83,8 +84,8 @@ def ticked_off(
     numbered = signs <= {"1", "2"} and any(fold(one.a if text == "1" else one.b) != text for one, text in cells)
     elected = (_elected(election, contest, entry.batches[contest.id]) for entry in entries)
     # Where √ is no sign of the ballot and neither typist saw one, a single one is odd enough.
-    unseen = signs == {"√"} and "√" not in election.method.legend.meanings
-    unseen = unseen and all("√" not in (fold(one.a), fold(one.b)) for one, _ in cells)
+    unseen = bool(signs) and signs <= _SIGNING_OFF - {*election.method.legend.meanings}
+    unseen = unseen and all(signs.isdisjoint((fold(one.a), fold(one.b))) for one, _ in cells)
     if unseen or ((signs == {"√"} or numbered) and (len(cells) >= _DRAGGED or next(elected) != next(elected))):
         said = say("“核定”一列填的 {signs}，已当作票上这一格画的符号", signs=tuple(sorted(signs)))
         remedy = say("是“核对过”或“第几份”的意思的，改填 甲 或 乙，再核定一次；是照票填的，不用改")

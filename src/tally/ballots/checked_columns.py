@@ -31,7 +31,11 @@ _OBJECTS = regex("[不未没无否错误疑待废改差漏重]")
 
 def against_checks(grid: Grid, headings: Headings, rows: Rows, pile: Pile) -> Iterator[Problem]:
     """Refuse a ballot that counts and is called void, or not ticked off as valid, and one that a checker objects to
-    (T340); warn of a void one that is called valid (T885)."""
+    (T340); warn of a void one that is called valid, and of the few whose 备注 does not say so as all others' (T885)."""
+    if (column := headings.remark) is not None:
+        says = partial(_cells_that, grid, grid.codes[column, rows])
+        bare = rows[says("".__eq__) & ~pile.void].tolist() if 2 * says(_SOUND.fullmatch).sum() > len(rows) else []
+        yield from _passed_over(grid, column, grid.text(headings.row, column).strip(), bare, len(rows))
     for column in headings.checks:
         heading = grid.text(headings.row, column).strip()
         asks, says = folded(heading), partial(_cells_that, grid, grid.codes[column, rows])

@@ -154,7 +154,8 @@ def read_matrix(
         problems += _in_a_row(grid, headings, contest, batch, found) or said_by_number(
             _in_a_row(grid, headings, contest, put_back(batch), found)
         )
-    if headings.checks and not guessed:
+    remarked = headings.remark is not None and 2 * np.count_nonzero(grid.codes[headings.remark, rows]) > len(rows)
+    if (headings.checks or remarked) and not guessed:
         from tally.ballots.checked_columns import against_checks
 
         problems += against_checks(grid, headings, rows, Pile(contest, batch))

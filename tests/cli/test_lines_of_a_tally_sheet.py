@@ -155,3 +155,20 @@ def test_a_line_reversed_where_some_choose_fewer_anyway(votes: Sequence[int], sa
     a_workbook(tmp_path / "b.xlsx", {"党委委员": figures(names, votes, 100)})
     run = tally("count", "b.xlsx", "--seats", 7, cwd=tmp_path)
     assert (run.status, "".join(re.findall("里(.*)的赞成、不赞成对调", run.out))) == (0, said), run.out + run.err
+
+
+@pytest.mark.parametrize("folder", [True, False])
+def test_late_ballots_typed_below_it(folder: bool, tmp_path: Path) -> None:
+    late = [(61, *"○○○○×"), (62, *"○○○×○"), (63, *"○×○○○")]
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": [*a_tally_sheet(), (), HEADER, *late]})
+    if folder:
+        a_folder(tmp_path, names=NAMES, seats=4, present=63)
+    run = tally("count", "b.xlsx", *(() if folder else ("--seats", 4)), cwd=tmp_path)
+    assert "这些数没有加进得票：是另一摞票的，移到另一个文件" in run.err, run.err
+
+
+@pytest.mark.parametrize(("more", "named"), [([], False), ([("赵立夏", 58, 2, 0), ("吴霜降", 41, 19, 0)], True)])
+def test_far_more_approvals_than_seats(more: list[tuple[object, ...]], named: bool, tmp_path: Path) -> None:
+    rows = [*figures(NAMES, (57, 56, 55, 39, 36), 60), (), *more]
+    run = tally("count", a_workbook(tmp_path / "b.xlsx", {"党委委员": rows}), "--seats", 4, cwd=tmp_path)
+    assert ("错误 T375" in run.err, "两种选票抄在了一起" in run.err) == (True, named), run.err

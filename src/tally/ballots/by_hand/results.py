@@ -37,6 +37,7 @@ from tally.domain.problem import Problem, warning
 from tally.sheets.grid import Grid
 
 REMEDY = say("对照选票，看是手工数错了，还是录错了；已经裁定的，不用改")
+NOT_ADDED = say("这些数没有加进得票：是另一摞票的，移到另一个文件，一起计票；是这些票的合计的，对照选票查找漏录的票")
 Team = tuple[int, str]
 
 
@@ -161,7 +162,8 @@ def against_the_whole(
             found = against_the_ballots(one.heading, one.texts, (least, most), cut_off)
         found = found or other_outcome(one, least, most, cut_off)
         if found:
-            yield warning("T857", one.place, found, REMEDY)
+            larger = 2 * sum(pile.ballots for pile in piles) < max(one.figures, default=0)
+            yield warning("T857", one.place, found, NOT_ADDED if larger else REMEDY)
 
 
 def _void(pile: AnyPile, contest: Contest) -> int:

@@ -24,6 +24,7 @@ from tally.ballots.by_hand.cut_off import CutOff
 from tally.ballots.by_hand.figures import Noted
 from tally.ballots.by_hand.labels import VOTES, WITHHELD, is_other_list
 from tally.ballots.by_hand.results import (
+    NOT_ADDED,
     all_approvals,
     by_contest,
     is_read,
@@ -137,6 +138,8 @@ def _otherwise(noted: Noted, readings: Sequence[tuple[str, Figures]], contest: C
         remedy = say(
             "这些数没有加进得票：是另一摞票的，移到另一个文件，一起计票；是这些票的合计的，对照选票查找多录、录错的票"
         )
+    elif kind == "approve" and sum(noted.figures) > 2 * typed.sum():
+        remedy = NOT_ADDED
     return warning("T857", noted.place, found, remedy)
 
 

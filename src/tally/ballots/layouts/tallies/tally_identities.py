@@ -66,7 +66,12 @@ def identities(
             )
         )
     approvals = sum(figure.approve for figure in figures.values()) + sum(written.values())
-    if approvals > contest.seats * valid:
+    if (beyond := approvals - contest.seats * valid) > 0:
+        remedy = say("有超选的选票被当作有效票，或有数字抄错；重新计这一组")
+        if 2 * beyond > valid > 0:  # a whole seat's votes
+            remedy = say(
+                "{remedy}。多出这么多，先看是不是应选名额写少了，或两种选票抄在了一起（各放一张工作表）", remedy=remedy
+            )
         problems.append(
             error(
                 "T375",
@@ -78,7 +83,7 @@ def identities(
                     seats=contest.seats,
                     valid=valid,
                 ),
-                say("有超选的选票被当作有效票，或有数字抄错；重新计这一组"),
+                remedy,
                 "I3",
             )
         )

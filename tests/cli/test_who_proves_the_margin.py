@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from openpyxl import load_workbook
 
-from building import a_folder, a_workbook, edit_settings
+from building import a_folder, a_workbook, ballot_rows, edit_settings
 from running import Run, tally
 
 PEOPLE = ("王小满", "周谷雨", "马立春")
@@ -185,3 +185,16 @@ def test_a_row_numbered_nought_among_the_others(number: int, asked: bool, tmp_pa
     rows = [(at, name, "男") for at, name in zip((1, 2, 3, number), (*PEOPLE, "何秋分"), strict=True)]
     a_workbook(a_folder(tmp_path) / "candidates.xlsx", {"党委委员": [("序号", "姓名", "性别"), *rows]})
     assert ("序号到“何秋分”这一行接不上了" in tally("verify-margin", cwd=tmp_path).err) == asked
+
+
+def test_the_margin_of_a_town_by_the_rules_for_counties(tmp_path: Path) -> None:
+    edit_settings(a_folder(tmp_path), ("jiceng-2020", "difang-2021"))
+    assert "T434" in tally("verify-margin", cwd=tmp_path).err
+
+
+@pytest.mark.parametrize(("void", "asked"), [("○○○○○", False), ("○○○×○", True)])
+def test_no_vote_for_the_last_beside_a_void_ballot(void: str, asked: bool, tmp_path: Path) -> None:
+    names = (*PEOPLE, "何秋分", "陈大雪")
+    rows = ballot_rows([*["○○○××"] * 19, *["○○×○×"] * 10, void], ("票号", *names))
+    a_workbook(a_folder(tmp_path, names=names, present=30) / "票.xlsx", {"党委委员": rows})
+    assert ("“陈大雪”只得0票" in tally("count", "票.xlsx", cwd=tmp_path).err) == asked

@@ -7,9 +7,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from tally.counting.canvass import Canvass
+from tally.counting.canvass import Canvass, ContestResult
 from tally.domain.ballot import VoidReason
-from tally.domain.count import CandidateCount
+from tally.domain.count import CandidateCount, Count
+from tally.domain.legend import Mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.names.titles import is_likely_name
@@ -52,13 +53,26 @@ def hardly_chosen(canvass: Canvass) -> Iterator[Problem]:
         for who, votes in few if len(few) <= 2 and not (result.contest.withdrawn or canvass.election.roster) else ():
             a_word = len(who.key) == 2 and not is_likely_name(who.key)
             asked = not is_like_a_name(who.key)  # where the list was read
-            if not asked and (a_word or (not votes and VoidReason.OVERVOTE in count.invalid)):
+            if not asked and (a_word or (not votes and _voids_ballots(result, count))):
                 found = say("“{name}”只得{votes}票，已算作一名候选人，也算进了差额", name=who.name, votes=votes)
                 remedy = say(
                     "对照一张选票：没有印着这个人的，删去这一列（已有 candidates.xlsx 的也从里面删去），"
                     "否则打了记号的票算作多选一人；印着的，不用改"
                 )
                 yield warning("T281", result.contest.office, found, remedy)
+
+
+def _voids_ballots(result: ContestResult, count: Count) -> bool:
+    """Whether some void ballot may have just one choice too many. Who circles every name has more, as a rule."""
+    if VoidReason.OVERVOTE not in count.invalid:
+        return False
+    people, seats = len(result.contest.candidates), result.contest.seats
+    return bool(count.write_ins) or any(
+        pile.marks is None
+        or pile.marks.shape[1] < pile.count.ballots
+        or ((pile.marks[:people] == Mark.APPROVE).sum(axis=0) == seats + 1).any()
+        for pile in result.piles
+    )
 
 
 def added_last(canvass: Canvass, *, trial: bool) -> Iterator[Problem]:

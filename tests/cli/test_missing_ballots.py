@@ -145,3 +145,12 @@ def test_a_trial_of_one_file_with_a_trace_of_another(given: str, beside: str, wo
     (tmp_path / (beside or "议程.pdf")).write_bytes(b"PK")
     run = tally("count", given, "--seats", 3, cwd=tmp_path)
     assert words in run.out + run.err
+
+
+@pytest.mark.parametrize(("name", "asked"), [("51-100", True), ("党委1-50", True), ("1-49", False), ("1-5", False)])
+def test_a_file_called_after_a_range_that_it_does_not_fill(name: str, asked: bool, tmp_path: Path) -> None:
+    rows = [row[1:] for row in ballot_rows([*TEN * 5][:49])]
+    a_workbook(tmp_path / f"{name}.xlsx", {"党委委员": rows})
+    a_workbook(tmp_path / "其余.xlsx", {"党委委员": rows[:31]})
+    run = tally("count", ".", "--seats", 3, cwd=tmp_path)
+    assert ("这张表录入的是49张" in run.err) == asked, run.err

@@ -163,24 +163,29 @@ def _said_of_the_pile(grid: Grid, piles: Sequence[Pile]) -> list[tuple[str, int]
     rows = texts_around(grid, piles) if any(any(_sizes(note)) for note in notes) else ()
     names = tuple(who.name for pile in piles for who in pile.contest.candidates)
     around = [size for row in rows for size in _sizes(":".join(row.values())) if not size[0].startswith(names)]
-    return around or [size for name in (PurePath(grid.file).stem, grid.sheet) for size in _sizes(name)]
+    return around or [size for name in (PurePath(grid.file).stem, grid.sheet) for size in _sizes(name, a_name=True)]
 
 
-def _sizes(text: str) -> Iterator[tuple[str, int]]:
-    """Yield the words that may tell how many ballots a pile has, and how many.
+def _sizes(text: str, *, a_name: bool = False) -> Iterator[tuple[str, int]]:
+    """Yield the words that may tell how many ballots a pile has, and how many. In `a_name` a bare range does too,
+    unless it may be a day.
 
     >>> [[*_sizes(text)] for text in ("领回选票40张，有效39张", "三组81-120", "第3张", "选票12-26")]
     [[('领回选票40张', 40)], [('81-120', 40)], [], []]
+    >>> [[*_sizes(text, a_name=True)] for text in ("党委51-100", "11-26")]
+    [[('51-100', 50)], []]
     """
     bare = fold(as_stated(text[:_LONGEST]))
-    if {*bare}.isdisjoint("张号组箱") or not any(map(str.isdecimal, bare)):
+    if not (a_name or {*bare} & {*"张号组箱"}) or not any(map(str.isdecimal, bare)):
         return
     for size in re.finditer(_SIZE, bare):
         if not re.search(_NOT_ALL, re.sub("第.{1,3}?[组箱团]", "", size[1])):
             yield size[0], int(size[2])
     for numbers in re.finditer(_RANGE, bare):
-        if (numbers[3] or re.search("[组箱]|票号", bare)) and int(numbers[1]) % 5 == 1:  # a day hardly begins so
-            yield numbers[0], int(numbers[2]) - int(numbers[1]) + 1
+        first, last = int(numbers[1]), int(numbers[2])
+        of_ballots = numbers[3] or re.search("[组箱]|票号", bare) or (a_name and (first > 12 or last > 31))
+        if of_ballots and first % 5 == 1:  # a day hardly begins so
+            yield numbers[0], last - first + 1
 
 
 def is_a_slip(noted: int, typed: int, most: int) -> bool:

@@ -61,3 +61,13 @@ def test_a_team_s_two_heaps_pasted_again(second: int, named: bool, tmp_path: Pat
     a_workbook(tmp_path / "票.xlsx", {"党委委员": [(*NAMES, "张数"), *heaps]})
     run = tally("count", "票.xlsx", "--seats", 3, cwd=tmp_path)
     assert ("第51张起的50张，紧接着又是一遍" in run.out) == named, run.out + run.err
+
+
+@pytest.mark.parametrize(("seed", "told"), [(0, True), (1, False)])
+def test_a_pile_typed_again_from_its_other_end_with_a_slip(seed: int, told: bool, tmp_path: Path) -> None:
+    piles = [Random(at).sample(["○○○×"] * 9 + ["○○×○"] * 7, 16) for at in (0, seed, 2, 3)]
+    piles[1] = [*piles[1][:5], piles[1][5][::-1], *piles[1][6:]][::-1]
+    for name, pile in zip("一二三四", piles, strict=True):
+        a_workbook(tmp_path / f"{name}组.xlsx", {"党委委员": [NAMES, *map(tuple, pile)]})
+    run = tally("count", ".", "--seats", 3, cwd=tmp_path)
+    assert ("有15张与 一组.xlsx" in run.out, "T322" in run.err) == (told, False), run.out + run.err

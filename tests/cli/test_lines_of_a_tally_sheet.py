@@ -172,3 +172,28 @@ def test_far_more_approvals_than_seats(more: list[tuple[object, ...]], named: bo
     rows = [*figures(NAMES, (57, 56, 55, 39, 36), 60), (), *more]
     run = tally("count", a_workbook(tmp_path / "b.xlsx", {"党委委员": rows}), "--seats", 4, cwd=tmp_path)
     assert ("错误 T375" in run.err, "两种选票抄在了一起" in run.err) == (True, named), run.err
+
+
+AS_LISTED = (*BY_STROKES[::2], *BY_STROKES[1::2])
+
+
+@pytest.mark.parametrize(
+    ("votes", "asked"),
+    [((115, 114, 112, 107, 104, 102, 69, 66, 36), True), ((120, 120, 120, 120, 120, 119, 118, 2, 1), False)],
+)
+def test_ranked_figures_beside_names_as_listed(votes: Sequence[int], asked: bool, tmp_path: Path) -> None:
+    a_folder(tmp_path, names=AS_LISTED, seats=7, present=120)
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": figures(AS_LISTED, votes, 120)})
+    assert ("姓名却是选票上的次序" in tally("count", "b.xlsx", cwd=tmp_path).out) == asked
+
+
+@pytest.mark.parametrize(
+    ("votes", "asked"),
+    [((115, 36, 112, 107, 66, 102, 69, 114, 104), True), ((115, 114, 112, 107, 104, 102, 69, 66, 36), False)],
+)
+def test_names_in_an_order_that_neither_ballot_nor_votes_explain(
+    votes: Sequence[int], asked: bool, tmp_path: Path
+) -> None:
+    a_folder(tmp_path, names=AS_LISTED, seats=7, present=120)
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": figures((*AS_LISTED[3:], *AS_LISTED[:3]), votes, 120)})
+    assert ("不是按设置排出的选票顺序" in tally("count", "b.xlsx", cwd=tmp_path).out) == asked

@@ -19,6 +19,7 @@ from tally.counting.twice.equal_figures import equal_at_an_end, is_odd, nearly_e
 from tally.counting.twice.even_deal import TEAMS
 from tally.counting.twice.heaps_again import heaps_again
 from tally.counting.twice.piles_twice import is_distinct
+from tally.counting.twice.row_for_row import row_for_row
 from tally.counting.twice.rows_twice import COPY
 from tally.counting.twice.seldom_rows import is_seldom
 from tally.domain.message import Message, say
@@ -26,6 +27,7 @@ from tally.domain.problem import Problem, warning
 from tally.records.questions.at_stake import A_MINORITY, is_told, typed_singly, votes_of, within_reach
 from tally.records.questions.team_twice import team_twice
 
+_WORTH_A_LOOK = 50  # once in so many honest counts
 _SIZES = 4  # that differ among a pile's heaps
 _USUAL, _BEYOND = 2, 6  # heaps that any two teams share in a contest; none of 10,000 honest halls had six more
 _BOTH_SHEETS = say("对照两个组的纸质计票单；没有错的不用改")
@@ -85,6 +87,28 @@ def equal_piles(canvass: Canvass, result: ContestResult, said: Sequence[Problem]
             yield say(
                 "先核对 {pile}：与 {first} 完全相同。可能是巧合；要是另存以后没有改，关系到{names}的结果。",
                 pile=pile.name,
+                first=first,
+                names=names,
+            )
+
+
+def nearly_equal_piles(canvass: Canvass, result: ContestResult, said: Sequence[Problem]) -> Iterator[Message]:
+    """Yield piles that follow another one row for row, from either end and but for a slip, less surely than a warning
+    needs."""
+    typed = typed_singly(canvass, result) if len(result.piles) <= TEAMS and not canvass.election.distinct else []
+    piles = {one.name: order_of(one.marks) for one in typed if one.marks is not None}
+    if result.count is None or any(is_told(one, canvass, said) for one in result.piles):
+        return
+    for (first, one), (second, other) in combinations(piles.items(), 2):
+        same = row_for_row(one, other)
+        if same.once_in >= _WORTH_A_LOOK * comb(len(piles), 2) and (
+            names := within_reach(result, votes_of(result.count), same.agree)
+        ):
+            yield say(
+                "先核对 {pile}：有{count}张与 {first} 的依次（或倒过来）相同。"
+                "可能是巧合；要是同一摞录了两遍，关系到{names}的结果。",
+                pile=second,
+                count=same.agree,
                 first=first,
                 names=names,
             )

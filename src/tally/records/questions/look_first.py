@@ -20,7 +20,7 @@ from tally.domain.message import Message, say
 from tally.domain.pile_name import pile_called
 from tally.domain.problem import Problem
 from tally.records.questions.at_stake import decided_by, is_told, votes_of, within_reach
-from tally.records.questions.like_piles import equal_piles
+from tally.records.questions.like_piles import equal_piles, nearly_equal_piles
 from tally.records.questions.other_readings import printed_as_listed, unproven_order
 from tally.records.questions.ranked_figures import ranked_figures
 from tally.records.questions.reversed_lines import perhaps_reversed
@@ -59,8 +59,8 @@ def look_first(canvass: Canvass, said: Sequence[Problem], *, whole: bool = True)
     said = [one for one in said if "numbers" not in one.found.values]  # a word on single ballots hides no stretch
     for result in canvass.results:
         yield from warnings_that_decide(canvass, result)
-        looks = (equal_piles, tidy_stretches, _unlike)
-        yield from islice(ranked_figures(result), 1)
+        looks = (equal_piles, tidy_stretches, nearly_equal_piles, _unlike)
+        yield from islice(ranked_figures(result, listed=bool(canvass.election.title)), 1)
         yield from islice(chain(*(look(canvass, result, said) for look in looks)), 1)
         yield from islice(perhaps_reversed(canvass, result, said), 1)
         yield from [*spare_crosses(result)] or somebody_left_out(result)

@@ -54,11 +54,18 @@ def unproven_order(canvass: Canvass) -> Iterator[Problem]:
         if result.count is None or any(_by_position(result, votes := votes_of(result.count), printed)):
             continue
         listed = {f"{result.contest.id}.order": [who.name for who in result.contest.candidates]}
-        for where, people in _by_position(result, votes, {**printed, "": listed}):
+        for where, people in _by_position(result, votes, {**printed, "": listed}, tallies=not _by_votes(result)):
             found = say("表头姓名的顺序不是按设置排出的选票顺序；表头要是调换过，关系到{names}是否当选", names=people)
             yield info(
                 "T219", where, found, say("看一张原票：姓名的顺序与表头相同，就没有问题；不同的，照票号对照几张")
             )
+
+
+def _by_votes(result: ContestResult) -> bool:
+    """Whether a tally sheet has its names as their votes fall or rise, its own or all: that explains their order."""
+    lines = ((pile.lines, count) for pile in result.piles if not pile.seen for count in (pile.count, result.count))
+    figures = ([count.candidates[who].approve for who in order] for order, count in lines if count)
+    return any(sorted(votes) in (votes, votes[::-1]) for votes in figures)
 
 
 def printed_as_listed(canvass: Canvass) -> Iterator[Message]:
@@ -98,13 +105,15 @@ def _other_printings(contest: Contest, printed: Printed) -> Iterator[tuple[list[
         yield [*map(names.index, order)], say("先前打印过的次序")
 
 
-def _by_position(result: ContestResult, votes: Votes, printed: Printed) -> Iterator[tuple[str, tuple[str, ...]]]:
+def _by_position(
+    result: ContestResult, votes: Votes, printed: Printed, *, tallies: bool = False
+) -> Iterator[tuple[str, tuple[str, ...]]]:
     """Yield the first pile in another order, and whom it concerns if columns are read as the ballot was printed.
 
     Where it was not printed here, a sheet in an order of its own may well follow it: then only two of several that
-    have changed places are asked about. So it is with tally sheets, which are mostly filled in by name; but one is read
-    as most others are where it differs from them. Names that a program has sorted may have left their figures.
-    Where sheets of single ballots differ, any of them may be the one that follows the ballot.
+    have changed places are asked about. So it is with tally sheets, which are mostly filled in by name, unless
+    `tallies` are asked about too; but one is read as most others are where it differs from them. Names that a program
+    has sorted may have left their figures. Where sheets of single ballots differ, any of them may follow the ballot.
     """
     names = [who.name for who in result.contest.candidates]
     on_paper = last_order(printed.values(), result.contest.id, names) if len({*names}) == len(names) else None
@@ -122,7 +131,7 @@ def _by_position(result: ContestResult, votes: Votes, printed: Printed) -> Itera
             order = right if odd else ballot if right == usual else sheet
             moved = sum(map(ne, sheet, order))
             by_machine = moved and sorted_by_a_program([names[at] for at in sheet])
-            if moved and (odd or (known and pile.seen) or moved == 2 < len(names) - 1 or by_machine):
+            if moved and (odd or (known and (pile.seen or tallies)) or moved == 2 < len(names) - 1 or by_machine):
                 where = where or pile.name
                 for headed, meant in zip(sheet, order, strict=True):
                     other[meant] += pile.count.candidates[headed].approve - pile.count.candidates[meant].approve

@@ -1,7 +1,7 @@
-"""A tally sheet whose figures are ranked by votes beside names in the order of strokes (得票排了序，姓名没有).
+"""A tally sheet whose figures are ranked by votes beside names that are not (得票排了序，姓名没有).
 
-Papers list people either way, and each order is natural alone. Both at once is what comes of sorting, or pasting, one
-half of the table: every line still adds up, and every figure belongs to somebody else.
+Papers list people by votes, or by strokes and as on the ballot, and each order is natural alone. Both at once is what
+comes of sorting, or pasting, one half of the table: every line still adds up, and every figure is somebody else's.
 """
 
 from __future__ import annotations
@@ -20,8 +20,12 @@ _ONCE_IN = 100  # orders of the figures, and of the names, for the one that is f
 _LEADERS = 3  # who may stand before those in the order of strokes
 
 
-def ranked_figures(result: ContestResult) -> Iterator[Message]:
-    """Yield a sentence for each such sheet. It is no warning: electors do strike out more towards a ballot's end."""
+def ranked_figures(result: ContestResult, *, listed: bool) -> Iterator[Message]:
+    """Yield a sentence for each such sheet. It is no warning: electors do strike out more towards a ballot's end.
+
+    Where people have `listed` the candidates, that order is as good as the one of strokes; but those who are meant to
+    lose may stand last in it, so the others must be ranked too.
+    """
     people = result.contest.candidates
     sheets = [pile for pile in result.piles if not pile.seen and pile.columns]
     ranked = [is_ranked(_votes([pile], pile.lines)) for pile in sheets]
@@ -32,6 +36,12 @@ def ranked_figures(result: ContestResult) -> Iterator[Message]:
             yield say(
                 "对一下签了字的计票单：{pile} 的票数正好按多少排，姓名（最前面的几名不算）却像是按姓氏笔画排的。"
                 "要是只排了其中一半，票数就安错了人。",
+                pile=pile.name,
+            )
+        elif not borne_out and listed and pile.lines == sorted(pile.lines) and _are_ranked_ahead(pile, result):
+            yield say(
+                "对一下签了字的计票单：{pile} 的票数正好按多少排，姓名却是选票上的次序。"
+                "要是只排了票数，票数就安错了人。",
                 pile=pile.name,
             )
     yield from _one_team_sorted(result, others)
@@ -48,6 +58,10 @@ def _one_team_sorted(result: ContestResult, unranked: Sequence[Pile]) -> Iterato
                 "对一下签了字的计票单：姓名是照 {pile} 的票数排的序。要是别的组没有跟着排，票数就安错了人。",
                 pile=ranked[0].name,
             )
+
+
+def _are_ranked_ahead(pile: Pile, result: ContestResult) -> bool:
+    return len(pile.lines) > result.places and is_ranked(sorted(_votes([pile], pile.lines))[-result.places :])
 
 
 def _votes(piles: Sequence[Pile], people: Iterable[int]) -> list[int]:

@@ -10,10 +10,11 @@ from random import Random
 import numpy as np
 import pytest
 
-from building import a_workbook, ballot_rows
+from building import a_folder, a_workbook, ballot_rows
 from running import tally
 from tally.counting.slips.exchanged_stretch import exchanged_stretches
 from tally.domain.legend import Mark
+from typists import settled
 
 NAMES = ("王小满", "周谷雨", "何秋分", "陈大雪", "郑小暑")
 WAYS = {"○○○××": 28, "○○×○×": 24, "○×○○×": 14, "×○○○×": 14, "○×○×○": 6, "×○×○○": 6, "○○××○": 4}
@@ -50,3 +51,20 @@ def test_few_of_all_orders_of_one_pile_have_such_a_stretch() -> None:
         marks[0, ::2], marks[0, places], marks[1, places] = Mark.OPPOSE, Mark.APPROVE, Mark.OPPOSE
         found += bool(exchanged_stretches(marks))
     assert 0 < 2000 * found < comb(18, 6)
+
+
+@pytest.mark.parametrize(("faulty", "asked"), [("ab", True), ("a", False), ("", False)])
+def test_a_team_s_faulty_sheet_in_both_entries(faulty: str, asked: bool, tmp_path: Path) -> None:
+    a_folder(tmp_path, names=NAMES, present=96)
+    for name in "ab":
+        ballots = a_hall(1)
+        ballots[0][0] = "×" if name == "b" else "○"
+        for marks in ballots[78:] if name in faulty else ():
+            marks[2], marks[4] = marks[4], marks[2]
+        heading, *rows = ballot_rows(ballots, ("票号", *NAMES))
+        a_workbook(tmp_path / f"{name}.xlsx", {"一组": [heading, *rows[:78]], "二组": [heading, *rows[78:]]})
+    differences = tally("reconcile", "a.xlsx", "b.xlsx", "--out", "核对.xlsx", "--json", cwd=tmp_path).json
+    settled(tmp_path / "核对.xlsx", ["乙"] * len(differences["differences"]))
+    run = tally("reconcile", "a.xlsx", "b.xlsx", "--apply", "核对.xlsx", "--out", "定.xlsx", cwd=tmp_path)
+    assert (run.status, "两份录入都是这样：何秋分、郑小暑" in run.err) == (0, asked), run.err
+    assert ("T613" in tally("count", "定.xlsx", cwd=tmp_path).err) == asked

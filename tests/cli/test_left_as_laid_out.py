@@ -213,3 +213,19 @@ def test_a_word_that_signs_a_difference_off(word: str, asked: bool, tmp_path: Pa
     settled(tmp_path / "核对.xlsx", [word])
     run = tally("reconcile", "a.xlsx", "b.xlsx", "--apply", "核对.xlsx", "--out", "定.xlsx", cwd=tmp_path)
     assert (run.status, "已当作票上这一格画的符号" in run.err) == (0, asked)
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "asked"), [("3012", "3012", True), ("3012", "0123", False), ("1023", "1023", False)]
+)
+def test_both_entries_under_headings_in_their_own_order(first: str, second: str, asked: bool, tmp_path: Path) -> None:
+    a_folder(tmp_path)
+    for name, order, slipped in (("a", first, "○○○×"), ("b", second, "○○××")):
+        rows = ballot_rows([slipped, *TEN[1:]])
+        moved = [(row[0], *(row[1 + int(at)] for at in order)) for row in rows]
+        a_workbook(tmp_path / f"{name}.xlsx", {"党委委员": moved})
+    tally("reconcile", "a.xlsx", "b.xlsx", "--out", "核对.xlsx", cwd=tmp_path)
+    settled(tmp_path / "核对.xlsx", ["甲"])
+    run = tally("reconcile", "a.xlsx", "b.xlsx", "--apply", "核对.xlsx", "--out", "定.xlsx", cwd=tmp_path)
+    assert (run.status, "T219" in run.err) == (0, asked), run.err
+    assert ("T219" in tally("count", "定.xlsx", cwd=tmp_path).err) == asked

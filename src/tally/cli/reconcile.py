@@ -58,6 +58,7 @@ def command(
     from tally.double_entry.compare import compare
     from tally.double_entry.copied_entry import copied_files, of_one_origin
     from tally.double_entry.entry import read_entries
+    from tally.double_entry.own_order import in_their_own_order
     from tally.double_entry.remarks import of_the_entries, of_the_rulings
     from tally.double_entry.settled_figures import against_hand_counts
     from tally.double_entry.settlement import settle
@@ -67,6 +68,7 @@ def command(
     from tally.folder.location import find_election
     from tally.records import compared_files, journal
     from tally.records.beside.superseded import note_made
+    from tally.records.questions.of_both_entries import unlike_in_both
     from tally.sheets.paths import SheetPath
 
     read = with_collected(console, read_election(find_election(election, a)), collected)
@@ -87,7 +89,7 @@ def command(
             agreed = tuple(replace(one, fingerprints=()) for one in agreed)
         target = target or read.folder / "out" / "agreed.xlsx"
         write_new(target, reconciliation.agreed_entry((first, second), settled, agreed))
-        remarks += found
+        remarks += (*found, *in_their_own_order(read, compared.entries), *unlike_in_both(read, compared.entries))
         remarks += against_hand_counts(read, compared.entries, target, remarks)
         sources = [Path(apply), *(read.folder / one.path for one in (*first.files, *second.files))]
         note_made(read.folder, target, sources, remarks)

@@ -16,6 +16,7 @@ from tally.ballots.ballot_numbers import number_key
 from tally.ballots.heading_words import SIGN, WRITE_IN
 from tally.ballots.notes.unused import Unused
 from tally.ballots.rulings.rulings_file import Rulings
+from tally.counting.canvass import Pile
 from tally.counting.piles import Counted, Scope, read_piles
 from tally.domain.ballot import Batch, Choice, WriteIn
 from tally.domain.count import AnyPile, Tallied
@@ -118,6 +119,7 @@ class Entry:
     tallied: Mapping[str, tuple[Tallied, ...]] = field(default_factory=dict)
     respelt: Mapping[str, str] = field(default_factory=dict)
     unused: tuple[Unused, ...] = ()
+    counts: Mapping[str, tuple[Pile, ...]] = field(default_factory=dict)  # of the piles as they were read
 
     def ballots(self, contest: Contest, columns: tuple[str, ...]) -> tuple[Typed, ...]:
         """Return a contest's rows in their order, with what they hold in the columns of `compared_columns`."""
@@ -190,6 +192,7 @@ def entry_of(election: Election, counted: Counted) -> Entry:
         election.numbering == "per-file",
         {key: tuple(pile.batch for pile in piles if isinstance(pile.batch, Tallied)) for key, piles in kept.items()},
         unused=counted.unused,
+        counts=counted.counts,
     )
 
 

@@ -25,6 +25,7 @@ from tally.sheets.paths import SheetPath
 _OF_THE_MARKS = frozenset({"T378", "T510", "T681", "T684", "T855", "T874", "T875", "T876", "T880", "T881", "T883"})
 _PREFIXED = "T893"  # every ballot kept its 票号, and a ruling that lacks the team is refused
 _IN_WORDS = {
+    "T219": say("T219（姓名的顺序与选票上的不同，可能照位置录错了人）"),
     "T511": say("T511（原来的文件里的裁定没有带过来，也没有照它计）"),
     "T512": say("T512（同名的另选他人按一个人计）"),
     "T613": say("T613（票号变过，裁定可能落在别的票上；或核定的有疑问）"),

@@ -77,6 +77,14 @@ def about_the_elected(canvass: Canvass, record: Mapping[str, Any], *, trial: boo
     return [*problems, *short_of_people(canvass), *not_returned(canvass), *other_readings(canvass, record)]
 
 
+def of_the_teams(canvass: Canvass) -> list[Problem]:
+    """Ask only what needs the teams apart, be they files, sheets or stretches of one."""
+    problems = [*(one for one in canvass.remarks if one.code in ("T880", "T881")), *unlike_piles(canvass)]
+    for ask in (too_few_approvals, _of_teams, other_columns, _of_stretches):
+        problems += ask(canvass, tuple(problems))
+    return problems
+
+
 def _once_a_name(*problems: Problem) -> list[Problem]:
     first: dict[tuple[str, object], Problem] = {}
     for one in problems:

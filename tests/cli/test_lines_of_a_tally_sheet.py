@@ -197,3 +197,10 @@ def test_names_in_an_order_that_neither_ballot_nor_votes_explain(
     a_folder(tmp_path, names=AS_LISTED, seats=7, present=120)
     a_workbook(tmp_path / "b.xlsx", {"党委委员": figures((*AS_LISTED[3:], *AS_LISTED[:3]), votes, 120)})
     assert ("不是按设置排出的选票顺序" in tally("count", "b.xlsx", cwd=tmp_path).out) == asked
+
+
+def test_a_sheet_in_the_order_of_strokes_for_ballots_printed_elsewhere(tmp_path: Path) -> None:
+    settings = a_folder(tmp_path, names=AS_LISTED, seats=7, present=120) / "election.toml"
+    settings.write_text(settings.read_text("utf-8").replace('"given"', '"strokes"'), "utf-8")
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": figures(BY_STROKES, (115, 36, 112, 107, 66, 102, 69, 114, 104), 120)})
+    assert "第2个姓名要是王小满，就没有问题；要是白露（名单的次序）" in tally("count", "b.xlsx", cwd=tmp_path).out

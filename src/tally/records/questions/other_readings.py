@@ -74,7 +74,7 @@ def printed_as_listed(canvass: Canvass) -> Iterator[Message]:
     printed = said_before(canvass.election.folder / OUT)
     for result in canvass.results:
         people = result.contest.candidates
-        as_set = all(pile.seen and pile.columns and pile.lines == [*range(len(people))] for pile in result.piles)
+        as_set = all(pile.columns and pile.lines == [*range(len(people))] for pile in result.piles)
         if not (result.count and as_set):
             continue
         votes = votes_of(result.count)

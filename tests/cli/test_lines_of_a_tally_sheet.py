@@ -204,3 +204,13 @@ def test_a_sheet_in_the_order_of_strokes_for_ballots_printed_elsewhere(tmp_path:
     settings.write_text(settings.read_text("utf-8").replace('"given"', '"strokes"'), "utf-8")
     a_workbook(tmp_path / "b.xlsx", {"党委委员": figures(BY_STROKES, (115, 36, 112, 107, 66, 102, 69, 114, 104), 120)})
     assert "第2个姓名要是王小满，就没有问题；要是白露（名单的次序）" in tally("count", "b.xlsx", cwd=tmp_path).out
+
+
+@pytest.mark.parametrize(("order", "asked"), [("012347568", True), ("012345678", False)])
+def test_two_teams_sheets_with_three_names_in_another_order(order: str, asked: bool, tmp_path: Path) -> None:
+    teams = {
+        "一组": figures(AS_LISTED, (47, 49, 45, 46, 44, 43, 33, 31, 9), 50),
+        "二组": figures([AS_LISTED[int(at)] for at in order], (48, 46, 47, 44, 45, 42, 34, 30, 11), 50),
+    }
+    run = tally("count", a_workbook(tmp_path / "b.xlsx", teams), "--seats", 7, cwd=tmp_path)
+    assert ("T219" in run.err) == asked, run.err

@@ -120,7 +120,7 @@ def _by_position(
     known, ballot = bool(on_paper), [*map(names.index, on_paper)] if on_paper else [*range(len(names))]
     sheets = [tuple(sorted(range(len(pile.columns)), key=pile.columns.__getitem__)) for pile in result.piles]
     usual = next((sheet for sheet, times in Counter(sheets).items() if 2 * times > len(sheets)), ())
-    if len(sheets) == 2 and all(pile.seen for pile in result.piles):
+    if len(sheets) == 2 and (all(sheets) or all(pile.seen for pile in result.piles)):
         usual = (*ballot,) if (*ballot,) in sheets else sheets[0]
     typed = dict.fromkeys(sheet for pile, sheet in zip(result.piles, sheets, strict=True) if pile.seen and sheet)
     rivals = [*typed][:_ORDERS] if len(typed) > 1 and not known else []

@@ -282,3 +282,14 @@ def test_an_exchange_of_each_typist_under_numbers_that_differ(tmp_path: Path) ->
     compared(tmp_path, [HEAD, *numbered(a, range(2, 62))], ballot_rows(b))
     assert applied(tmp_path, "乙甲" + "乙" * 60).status == 0
     assert [row[:5] for row in load_workbook(tmp_path / "c.xlsx")["党委委员"].values] == [HEAD, *numbered(papers)]
+
+
+@pytest.mark.parametrize("counted", [True, False])
+def test_a_result_that_was_counted_before_the_entries_differed(counted: bool, tmp_path: Path) -> None:
+    a_folder(tmp_path, present=60)
+    a_workbook(tmp_path / "a.xlsx", {"党委委员": ballot_rows(PAPERS)})
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": ballot_rows(["××××", *PAPERS[1:]])})
+    if counted:
+        tally("count", "a.xlsx", cwd=tmp_path)
+    run = tally("count", "a.xlsx", "--second", "b.xlsx", cwd=tmp_path)
+    assert (run.status, "核定以前不要打印" in run.err) == (1, counted)

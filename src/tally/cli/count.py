@@ -170,9 +170,16 @@ def command(
         count_place(console, read, paths, second or [], place, folder, engine)
         return
     from tally.records.count_election import count_election
+    from tally.records.store import FILE
 
-    with bar(console) as watch:
-        canvass, record = count_election(read, paths, second or [], engine=engine, watch=watch)
+    try:
+        with bar(console) as watch:
+            canvass, record = count_election(read, paths, second or [], engine=engine, watch=watch)
+    except Problems as refused:
+        # Its files have not changed, and a refusal leaves no trace: no later command could tell.
+        if any(one.code == "T357" for one in refused.problems) and (folder / FILE).exists():
+            console.note(say("两份录入不同。此前计出的结果还在，核定以前不要打印、宣布它。"))
+        raise
     leave(console, canvass, record, folder, paths)
 
 

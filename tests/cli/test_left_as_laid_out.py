@@ -216,16 +216,39 @@ def test_a_word_that_signs_a_difference_off(word: str, asked: bool, tmp_path: Pa
 
 
 @pytest.mark.parametrize(
-    ("first", "second", "asked"), [("3012", "3012", True), ("3012", "0123", False), ("1023", "1023", False)]
+    ("first", "second", "words"),
+    [
+        ("3012 3012", "3012 3012", "不是按设置排出的选票顺序"),
+        ("0123 3012", "0123 3012", "T219（姓名的顺序与选票上的不同"),
+        ("3012 3012", "0123 0123", ""),
+        ("0123 1023", "0123 1023", ""),  # both are elected
+    ],
 )
-def test_both_entries_under_headings_in_their_own_order(first: str, second: str, asked: bool, tmp_path: Path) -> None:
+def test_both_entries_under_headings_in_their_own_order(first: str, second: str, words: str, tmp_path: Path) -> None:
     a_folder(tmp_path)
-    for name, order, slipped in (("a", first, "○○○×"), ("b", second, "○○××")):
-        rows = ballot_rows([slipped, *TEN[1:]])
-        moved = [(row[0], *(row[1 + int(at)] for at in order)) for row in rows]
-        a_workbook(tmp_path / f"{name}.xlsx", {"党委委员": moved})
+    for name, orders, slipped in (("a", first, "○○○×"), ("b", second, "○○××")):
+        head, *rows = ballot_rows([slipped, *TEN[1:]])
+        teams = zip(("一组", "二组"), (rows[:1], rows[1:]), orders.split(), strict=True)
+        sheets = {
+            team: [(row[0], *(row[1 + int(at)] for at in order)) for row in (head, *own)] for team, own, order in teams
+        }
+        a_workbook(tmp_path / f"{name}.xlsx", sheets)
     tally("reconcile", "a.xlsx", "b.xlsx", "--out", "核对.xlsx", cwd=tmp_path)
     settled(tmp_path / "核对.xlsx", ["甲"])
+    tally("reconcile", "a.xlsx", "b.xlsx", "--apply", "核对.xlsx", "--out", "定.xlsx", cwd=tmp_path)
+    run = tally("count", "定.xlsx", cwd=tmp_path)
+    assert (run.status, "双人录入" in run.out) == (0, True)
+    assert (words in run.err, "顺序" in run.err) == (True, bool(words)), run.err
+
+
+@pytest.mark.parametrize(("answers", "asked"), [("甲甲甲甲", True), ("乙乙甲甲", False)])
+def test_one_typist_s_tally_sheet_dragged_down_the_settlement(answers: str, asked: bool, tmp_path: Path) -> None:
+    a_folder(tmp_path, present=40)
+    for name, votes in (("a", (38, 36, 21, 24)), ("b", (38, 36, 24, 21))):
+        lines = [(who, got, 40 - got, 0) for who, got in zip(HEADER[1:5], votes, strict=True)]
+        rows = [("领回40张，有效40张，无效0张",), ("姓名", "赞成", "不赞成", "弃权"), *lines]
+        a_workbook(tmp_path / f"{name}.xlsx", {"党委委员": rows})
+    tally("reconcile", "a.xlsx", "b.xlsx", "--out", "核对.xlsx", cwd=tmp_path)
+    settled(tmp_path / "核对.xlsx", [*answers[::-1]])
     run = tally("reconcile", "a.xlsx", "b.xlsx", "--apply", "核对.xlsx", "--out", "定.xlsx", cwd=tmp_path)
-    assert (run.status, "T219" in run.err) == (0, asked), run.err
-    assert ("T219" in tally("count", "定.xlsx", cwd=tmp_path).err) == asked
+    assert (run.status, "4处差异都核定为甲" in run.err) == (0, asked), run.err

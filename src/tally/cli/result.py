@@ -74,13 +74,12 @@ def _despite_two_entries(canvass: Canvass, record: Mapping[str, Any], said: Sequ
     that may be a copy must not take away what a single one would be told."""
     from tally.documents.screens.screen import close_seats
     from tally.double_entry.copied_entry import of_one_origin
-    from tally.records.questions.look_first import contrary_ballots, look_first
-    from tally.records.questions.other_readings import printed_as_listed
+    from tally.records.questions.look_first import contrary_ballots, look_first, order_of_the_paper
 
     files = ([one["path"] for one in record["inputs"] if one["role"] == role] for role in ("ballots", "second"))
     if copied := [*of_one_origin(canvass.election.folder, *files)]:
         return [*copied, *close_seats(record), *look_first(canvass, said)]
-    return [*printed_as_listed(canvass), *contrary_ballots(canvass)]
+    return [*order_of_the_paper(canvass), *contrary_ballots(canvass)]
 
 
 def show_unused(console: Console, unused: Iterable[Unused]) -> None:

@@ -12,13 +12,14 @@ from tally.ballots.heading_words import SIGN
 from tally.counting.canvass import ranked_people
 from tally.counting.kernel import count
 from tally.domain.ballot import Batch
-from tally.domain.count import ahead
+from tally.domain.count import AnyPile, ahead
 from tally.domain.election import Contest, Election, Method
 from tally.domain.legend import Mark, fold, read_mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.double_entry.difference import Difference, Found
 from tally.double_entry.entry import Entry, Typed
+from tally.double_entry.team_entry import Team
 
 _SIGNING_OFF = frozenset({"√", "同意", "是"})  # approve where other signs are read, and also say "checked"
 _DRAGGED = 3  # cells with one and the same third reading
@@ -99,12 +100,18 @@ def all_for_one(
     entries: Sequence[Entry],
     election: Election,
 ) -> Iterator[Problem]:
-    """Warn where several ballots are all settled for one typist, and the other's would elect other people (T883)."""
+    """Warn where several ballots or figures are all settled for one typist, and the other's elect others (T883)."""
     numbers = [*dict.fromkeys(found.first.number for found in differences if isinstance(found.first, Typed))]
     sides = {settled[id(found)] for found in differences}
-    if len(numbers) >= _DRAGGED and sides in ({"甲"}, {"乙"}):
-        one, other = (_elected(election, contest, entry.batches[contest.id]) for entry in entries)
-        if names := _named(contest, one ^ other):
+    figures = sum(isinstance(found.first, Team) for found in differences)
+    if max(len(numbers), figures) >= _DRAGGED and sides in ({"甲"}, {"乙"}):
+        one, other = (_elected(election, contest, entry.piles(contest)) for entry in entries)
+        if (names := _named(contest, one ^ other)) and figures:
+            said = say(
+                "{count}处差异都核定为{side}，这关系到{names}是否当选", count=figures, side=min(sides), names=names
+            )
+            yield warning("T883", contest.office, said, say("核定是拖下来的，对照签了字的计票单再填；对照过的，不用改"))
+        elif names:
             said = say(
                 "票号{numbers}都核定为{side}，这关系到{names}是否当选",
                 numbers=in_short(numbers),
@@ -128,7 +135,7 @@ def elects_as_neither(
         yield warning("T613", contest.office, said, remedy)
 
 
-def _elected(election: Election, contest: Contest, batches: Sequence[Batch]) -> set[int | str]:
+def _elected(election: Election, contest: Contest, batches: Sequence[AnyPile]) -> set[int | str]:
     """Return whom some piles elect before any ruling."""
     first, *rest = (count(batch, contest, election.method, election.roster) for batch in batches)
     votes = {one.person: one.approve for one in ranked_people(election, contest, sum(rest, first))}

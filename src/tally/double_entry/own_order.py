@@ -1,7 +1,7 @@
-"""Two entries under headings in one order that is not the ballot's (两份的表头同样排错).
+"""A team whose headings are in an order of its own in both entries (两份的表头同样排错).
 
-Typists go by position, so both may give each mark to the same wrong person, and agree. The count asks about such
-headings; but the agreed entry is written in the ballot's order, and shows nothing of them.
+Typists go by position, so both may give each mark to the same wrong person, and agree. An agreed entry keeps an order
+that all sheets have, and the count asks about it; of one team's it shows nothing.
 """
 
 from __future__ import annotations
@@ -25,8 +25,9 @@ def in_their_own_order(election: Election, entries: Sequence[Entry]) -> Iterator
     the hall, where anybody would have other votes (T219)."""
     for contest in election.contests:
         first, second = ([(pile, _order(pile, contest)) for pile in entry.piles(contest)] for entry in entries)
-        shared = {order for _, order in first} & {order for _, order in second}
-        if not (shared := shared - {(*range(len(contest.candidates)),)}):
+        own, theirs = ({order for _, order in piles} for piles in (first, second))
+        shared = own & theirs - {(*range(len(contest.candidates)),)}
+        if not shared or len(own | theirs) == 1:
             continue
         headed, meant = Counter[int | str](), Counter[int | str]()
         for pile, order in first:
@@ -39,7 +40,7 @@ def in_their_own_order(election: Election, entries: Sequence[Entry]) -> Iterator
         if 10 * sum(pile.ballots for pile, _ in first) < 9 * most_ballots(contest, election):  # one team's
             people = {who for who in headed if headed[who] != meant[who]}
         if names := tuple(who.name for at, who in enumerate(contest.candidates) if at in people):
-            found = say("两份录入的姓名顺序都不是选票的顺序；要是照位置录的，关系到{names}的结果", names=names)
+            found = say("有的组在两份录入里，姓名都不是选票的顺序；要是照位置录的，关系到{names}的结果", names=names)
             remedy = say("看一张原票：姓名的顺序与表头相同，就没有问题；不同的，照票号对照几张")
             yield warning("T219", contest.office, found, remedy)
 

@@ -84,7 +84,8 @@ def settle(election: Election, compared: Comparison, table: Table) -> tuple[tupl
         ticked = [*ticked_off(pile.contest, pile.differences, settled, compared.entries, election)]
         ticked += circled(pile.contest, pile.differences, settled, election.method)
         problems += ticked or like_neither(pile.contest, pile.differences, settled, election.method)
-        problems += all_for_one(pile.contest, pile.differences, settled, compared.entries, election)
+    for either in compared.matched:
+        problems += all_for_one(either.contest, either.differences, settled, compared.entries, election)
     own = {table.file for table in compared.entries[0].sheets}
     return tuple(_carried(one, ruled.rulings, own, problems) for one in agreed if one is not None), tuple(problems)
 

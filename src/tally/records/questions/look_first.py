@@ -50,9 +50,7 @@ _KINDS = {  # what such ballots are, and which slip looks the same
 def look_first(canvass: Canvass, said: Sequence[Problem], *, whole: bool = True) -> Iterator[Message]:
     """Yield for each contest one sentence on such ballots, with their 票号 and whom they concern, and one on a
     stretch, in a pile of which no slip was `said`. Unless it is to be `whole`, it names a handful of ballots."""
-    for one in unproven_order(canvass) if canvass.election.title else ():
-        yield say("{place}：{found}。{remedy}。", place=one.place, found=one.found, remedy=one.remedy)
-    yield from printed_as_listed(canvass)
+    yield from order_of_the_paper(canvass)
     for one in (one for one in canvass.remarks if one.code == DECLARED and "piles" not in one.found.values):
         yield say("{found}。核对过的不是这一处的，宣布以前对照原票。", found=one.found)
     numbered = {one.place for one in said if "numbers" in one.found.values}
@@ -66,6 +64,14 @@ def look_first(canvass: Canvass, said: Sequence[Problem], *, whole: bool = True)
         yield from [*spare_crosses(result)] or somebody_left_out(result)
         yield from crosses_left_out(result)
         yield from _odd_ballots(result, numbered, whole=whole)
+
+
+def order_of_the_paper(canvass: Canvass) -> Iterator[Message]:
+    """Yield what only a paper ballot tells: whether its names stand as the headings do. Any number of typists who go
+    by position agree on a wrong order."""
+    for one in unproven_order(canvass) if canvass.election.title else ():
+        yield say("{place}：{found}。{remedy}。", place=one.place, found=one.found, remedy=one.remedy)
+    yield from printed_as_listed(canvass)
 
 
 def contrary_ballots(canvass: Canvass) -> Iterator[Message]:

@@ -1,4 +1,4 @@
-"""A clerk sets the void ballots apart without a word: they only lack what the others have, or have one letter more."""
+"""A clerk sets the void ballots apart without a word: they only lack what the others have."""
 
 from __future__ import annotations
 
@@ -17,12 +17,6 @@ def said_of(rows: list[tuple[object, ...]], folder: Path) -> str:
     run = tally("count", "票.xlsx", cwd=folder)
     assert run.status in (0, 3), run.err
     return run.err
-
-
-@pytest.mark.parametrize(("at", "number", "asked"), [(7, "F7", True), (3, "w-3", True), (10, "B1", False)])
-def test_a_letter_before_one_number(at: int, number: str, asked: bool, tmp_path: Path) -> None:
-    rows = [(number if own == at else own, *marks) for own, marks in enumerate(BALLOTS, start=1)]
-    assert ("T885" in said_of(rows, tmp_path)) == asked
 
 
 @pytest.mark.parametrize(("word", "bare", "asked"), [("有效", {7}, True), ("有效", set(), False), ("一组", {7}, False)])

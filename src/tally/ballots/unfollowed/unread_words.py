@@ -202,8 +202,8 @@ def _remarks(tables: Sequence[Grid], piles: Sequence[Pile]) -> dict[Cell, str]:
 
 
 def _within_numbers(tables: Sequence[Grid], piles: Sequence[Pile]) -> dict[Cell, str]:
-    """Return the few 票号 among plain ones that go on with words or a factor (7撕, 7x3), or have got a letter (F7).
-    7甲 is a ballot put in, unless it is just like 7."""
+    """Return the few 票号 among plain ones that go on with words or a factor (7撕, 7x3). 7甲 is a ballot put in,
+    unless it is just like 7."""
     found = {}
     for table, pile in zip(tables, piles, strict=False):
         rows, numbers, column = pile.batch.rows, pile.batch.numbers, pile.batch.columns.get(NUMBER_HEADING)
@@ -212,10 +212,8 @@ def _within_numbers(tables: Sequence[Grid], piles: Sequence[Pile]) -> dict[Cell,
             marks = dict(zip(numbers, map(bytes, pile.batch.marks.T), strict=True)) if len(odd) <= _PUT_IN else {}
             for row, text in odd.items() if 2 * len(odd) < len(numbers) else ():
                 again = marks.get(re.split(r"\D", text)[0], b"") == marks.get(text) and pile.batch.nth is None
-                lettered = re.fullmatch(r"[A-Za-z]{1,2}-?(\d{1,5})", text)  # F7 for 废票, in the place of 7
                 if (
                     again
-                    or (lettered and lettered[1] not in marks and str(int(lettered[1]) + 1) in marks)
                     or re.search(f"[*?!＊？！#＃]|{OF_A_HEAP}", text)
                     or re.search(_AFTER_A_NUMBER, str(number_key(text)))
                 ):

@@ -111,7 +111,7 @@ def _as_they_lay(canvass: Canvass, result: ContestResult, said: Sequence[Problem
         is_told(pile, canvass, said) for pile in piles
     ):
         return {}
-    return {pile.name: pile.marks[:people] for pile in piles if pile.marks is not None}
+    return {pile.name: pile.marks[:people] for pile in piles if pile.marks is not None and pile.marks.size}
 
 
 def _equal(canvass: Canvass, result: ContestResult, said: Sequence[Problem]) -> Iterator[Message]:

@@ -7,7 +7,7 @@ from random import Random
 
 import pytest
 
-from building import a_workbook, ballot_rows
+from building import a_folder, a_workbook, ballot_rows
 from running import tally
 
 NAMES = ("王小满", "周谷雨", "马立春", "何秋分")
@@ -71,3 +71,15 @@ def test_a_pile_typed_again_from_its_other_end_with_a_slip(seed: int, told: bool
         a_workbook(tmp_path / f"{name}组.xlsx", {"党委委员": [NAMES, *map(tuple, pile)]})
     run = tally("count", ".", "--seats", 3, cwd=tmp_path)
     assert ("有15张与 一组.xlsx" in run.out, "T322" in run.err) == (told, False), run.out + run.err
+
+
+@pytest.mark.parametrize(("second", "told"), [("○×○", False), ("○○×", True)])
+def test_heaps_of_a_paper_with_both_ballots(second: str, told: bool, tmp_path: Path) -> None:
+    others = ("赵立夏", "吴霜降", "丁芒种")
+    ways = [("○○○×○○×", 14), (f"○○○×{second}", 11), ("○○×○×○○", 9), ("○×○○○○×", 3), ("×○○○○×○", 2), ("○○××○○×", 1)]
+    contest = '[[contest]]\nid = "jw"\noffice = "纪委委员"\nkind = "JW"\nseats = 2\ncandidates = "纪委.xlsx"\n'
+    a_folder(tmp_path, names=NAMES, present=40, extra=contest + "collected = 40\n")
+    a_workbook(tmp_path / "纪委.xlsx", {"纪委委员": [("姓名",), *zip(others)]})
+    a_workbook(tmp_path / "票.xlsx", {"Sheet1": [(*NAMES, *others, "张数"), *((*way, times) for way, times in ways)]})
+    run = tally("count", "票.xlsx", cwd=tmp_path)
+    assert (run.status, "与第2行（14张）的符号相同" in run.err) == (0, told), run.err

@@ -10,7 +10,7 @@ import numpy as np
 
 from tally.ballots.by_hand.labels import may_sum_up
 from tally.ballots.by_hand.which_ballots import may_state
-from tally.ballots.diagnosis.shared_rows import of_its_contest
+from tally.ballots.diagnosis.shared_rows import of_its_contest, unless_told_apart
 from tally.ballots.doubts.sheet_doubts import ReadSheet, look_over
 from tally.ballots.layouts.arranging import within
 from tally.ballots.layouts.layout import Part, Setting, is_of
@@ -99,6 +99,7 @@ def read_sheet(
             if part.contest not in named or part.layout != "matrix":
                 reading.problems.append(read_as(part, where))
             read_part(part, where, len(parts), election, reading)
+    reading.problems[earlier:] = [*unless_told_apart(brought, parts, reading.problems[earlier:])]
     if errors_among(reading.problems[earlier:]):
         from tally.ballots.diagnosis.first_cause import once_a_cell, traced
         from tally.ballots.diagnosis.in_headings import named_in

@@ -2,13 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from tally.ballots.ballot_rows import UNTYPED
 from tally.ballots.layouts.layout import Part
+from tally.domain.legend import fold
 from tally.domain.message import say
 from tally.domain.problem import Problem
+from tally.sheets.grid import Grid
+from tally.sheets.table import addressed
 
 
 def of_its_contest(part: Part, parts: int, problems: Iterable[Problem]) -> Iterator[Problem]:
@@ -24,3 +27,15 @@ def of_its_contest(part: Part, parts: int, problems: Iterable[Problem]) -> Itera
         empty = one.found == UNTYPED or one.code == "T336"
         named = replace(one, found=say("{place}：{found}", place=part.contest.office, found=one.found))
         yield replace(named, remedy=remedy) if empty else named if one.code == "T684" else one
+
+
+def unless_told_apart(sheet: Grid, parts: Sequence[Part], problems: Iterable[Problem]) -> Iterator[Problem]:
+    """Leave out that two heaps are marked alike (T883) where the other contest's marks in their rows are not."""
+    shared = len(parts) > 1 and all(part.layout == "side-by-side" for part in parts)
+    for one in problems:
+        cell, other = addressed(one.place), one.found.values.get("row")
+        if shared and one.code == "T883" and cell and isinstance(other, int):
+            pairs = zip(sheet.row_texts(cell[0]), sheet.row_texts(other - 1), strict=True)
+            if any({fold(own), fold(theirs)} == {"○", "×"} for own, theirs in pairs):
+                continue
+        yield one

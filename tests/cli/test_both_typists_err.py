@@ -293,3 +293,12 @@ def test_a_result_that_was_counted_before_the_entries_differed(counted: bool, tm
         tally("count", "a.xlsx", cwd=tmp_path)
     run = tally("count", "a.xlsx", "--second", "b.xlsx", cwd=tmp_path)
     assert (run.status, "核定以前不要打印" in run.err) == (1, counted)
+
+
+def test_the_blank_sheet_of_both_lacks_the_column_for_others(tmp_path: Path) -> None:
+    a_folder(tmp_path, present=60)
+    rows = ballot_rows(Random(1).sample(["○○××"] * 25 + ["○×○×"] * 10 + ["○○○×"] * 22 + ["○○×○"] * 3, 60))
+    for name, typist in (("a", "张敏"), ("b", "罗白云")):
+        a_workbook(tmp_path / f"{name}.xlsx", {"封面": [("录入人", typist)], "党委委员": rows})
+    run = tally("count", "a.xlsx", "--second", "b.xlsx", cwd=tmp_path)
+    assert ("双人录入" in run.out, "出自同一个" in run.err, "还多35票" in run.err) == (True, False, True), run.err

@@ -214,3 +214,15 @@ def test_two_teams_sheets_with_three_names_in_another_order(order: str, asked: b
     }
     run = tally("count", a_workbook(tmp_path / "b.xlsx", teams), "--seats", 7, cwd=tmp_path)
     assert ("T219" in run.err) == asked, run.err
+
+
+@pytest.mark.parametrize(
+    ("line", "words"),
+    [((53, 34, 13), "何秋分的弃权有13票"), ((58, 36, 6), "何秋分、陈大雪相邻两行"), ((53, 44, 3), "")],
+)
+def test_a_line_made_to_fit_or_taken_from_the_next(line: tuple[int, ...], words: str, tmp_path: Path) -> None:
+    names = ("孙惊蛰", "周谷雨", "王小满", "马立春", "白露", "李清明", "何秋分", "陈大雪", "郑小暑")
+    rows = figures(names, (93, 97, 95, 96, 94, 92, 0, 0, 6), 100)
+    rows[8:] = ("何秋分", *line), ("陈大雪", 58, 36, 6), ("郑小暑", 6, 88, 6)
+    run = tally("count", a_workbook(tmp_path / "b.xlsx", {"党委委员": rows}), "--seats", 7, cwd=tmp_path)
+    assert (words in run.out, "对一下签了字的计票单：b.xlsx" in run.out) == (True, bool(words)), run.out + run.err

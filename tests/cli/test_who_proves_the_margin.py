@@ -198,3 +198,19 @@ def test_no_vote_for_the_last_beside_a_void_ballot(void: str, asked: bool, tmp_p
     rows = ballot_rows([*["○○○××"] * 19, *["○○×○×"] * 10, void], ("票号", *names))
     a_workbook(a_folder(tmp_path, names=names, present=30) / "票.xlsx", {"党委委员": rows})
     assert ("“陈大雪”只得0票" in tally("count", "票.xlsx", cwd=tmp_path).err) == asked
+
+
+def test_a_later_list_in_a_column_beside_the_first(tmp_path: Path) -> None:
+    rows = [("姓名", "调整后"), *zip(PEOPLE, PEOPLE, strict=True), ("何秋分",)]
+    a_workbook(a_folder(tmp_path) / "candidates.xlsx", {"党委委员": rows})
+    assert "何秋分的备注写着“调整后：—”" in tally("verify-margin", cwd=tmp_path).err
+
+
+@pytest.mark.parametrize(("name", "asked"), [("何秋分退出选举的申请.pdf", True), ("何秋分考察材料.pdf", False)])
+def test_a_withdrawal_that_only_a_file_s_name_tells_of(name: str, asked: bool, tmp_path: Path) -> None:
+    (tmp_path / name).write_bytes(b"%PDF-1.4")
+    assert ("何秋分不再是党委委员候选人" in margin(tmp_path, [("何秋分",)]).err) == asked
+
+
+def test_a_name_broken_at_its_dot(tmp_path: Path) -> None:
+    assert "像是半个姓名" in margin(tmp_path, [("阿依古丽·",), ("买买提",)]).err

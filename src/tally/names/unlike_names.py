@@ -58,6 +58,9 @@ def unlike_names(names: Sequence[str], places: Sequence[str]) -> Iterator[Proble
         for both in (both for both in cuts if known.issuperset(both)):
             found = say("“{name}”像是两个姓名连在了一起，已算作另一名候选人", name=names[at][:20])
             yield warning("T281", places[at], found, say("是两个人的，改成 {names}", names=both))
+        if names[at].strip().endswith(("·", "•", "・")) and names[at + 1 :]:
+            found = say("“{name}”像是半个姓名，下一行是另一半，已算作两名候选人", name=names[at][:20])
+            yield warning("T281", places[at], found, say("是一个人的，把姓名写在一格里"))
         if _is_a_list(key):
             found = say("“{name}”像是几个姓名连在了一起，已算作一名候选人", name=names[at][:20])
             yield warning("T281", places[at], found, say("是几个人的，用“、”分开；是姓名的，不用改"))

@@ -31,6 +31,7 @@ OF_OTHERS = regex("上一?届|[现连留]任|主席团|简[历介]")  # lists on
 _EARLIER = regex("初步|预备|推荐|预选|[旧原]|前[)）]?$")
 _FINAL = regex("定稿|终稿|最[终新]|正式|(调整|修改|批复)后")
 _DROPPED = regex("withdrawn|不(选|参加)了|[去拿划删]掉")
+_LEAVING = regex("退出|不再|取消")  # in the name of a file that may be of any kind: 某某退出选举的申请.pdf
 _SHORT, _SMALL = 4096, 1 << 18  # bytes; a longer text is a speech or a method
 _FILES, _FEW = 8, 2  # looked into; people whom a later list lacks
 _NAME = 20  # characters
@@ -47,6 +48,8 @@ def margin_in_doubt(election: Election, asked_about: Collection[str] = ()) -> It
         final = (path for path in documents if _FINAL.search(path.stem) and _A_DOCUMENT.fullmatch(path.stem))
         keys = [name_key(who.name) for contest in election.contests for who in contest.candidates]
         lists |= {path.name: {*filter("".join(text_of(path).split()).__contains__, keys)} for path in final}
+    for path in sorted(path for path in election.folder.glob("[!~.]*.*") if _LEAVING.search(path.stem))[:_FILES]:
+        notes[path.name] = [*notes.get(path.name, ()), path.stem]
     for contest in election.contests:
         margin = contest_surplus(book, election, contest)
         if margin.holds and surplus_is_required(book, election, contest):

@@ -21,9 +21,9 @@ from tally.domain.pile_name import pile_called
 from tally.domain.problem import Problem
 from tally.records.questions.at_stake import decided_by, is_told, votes_of, within_reach
 from tally.records.questions.like_piles import equal_piles, nearly_equal_piles
+from tally.records.questions.miscopied_lines import perhaps_miscopied
 from tally.records.questions.other_readings import printed_as_listed, unproven_order
 from tally.records.questions.ranked_figures import ranked_figures
-from tally.records.questions.reversed_lines import perhaps_reversed
 from tally.records.questions.slips_together import ASKED_ALONE, only_together
 from tally.records.questions.spare_crosses import crosses_left_out, somebody_left_out, spare_crosses
 from tally.records.questions.tidy_stretches import tidy_stretches
@@ -60,9 +60,8 @@ def look_first(canvass: Canvass, said: Sequence[Problem], *, whole: bool = True)
         looks = (equal_piles, tidy_stretches, nearly_equal_piles, _unlike)
         yield from islice(ranked_figures(result, listed=bool(canvass.election.title)), 1)
         yield from islice(chain(*(look(canvass, result, said) for look in looks)), 1)
-        yield from islice(perhaps_reversed(canvass, result, said), 1)
-        yield from [*spare_crosses(result)] or somebody_left_out(result)
-        yield from crosses_left_out(result)
+        yield from islice(perhaps_miscopied(canvass, result, said), 1)
+        yield from left_out(result)
         yield from _odd_ballots(result, numbered, whole=whole)
 
 
@@ -72,6 +71,13 @@ def order_of_the_paper(canvass: Canvass) -> Iterator[Message]:
     for one in unproven_order(canvass) if canvass.election.title else ():
         yield say("{place}：{found}。{remedy}。", place=one.place, found=one.found, remedy=one.remedy)
     yield from printed_as_listed(canvass)
+
+
+def left_out(result: ContestResult) -> Iterator[Message]:
+    """Yield what the figures show of a column, or a seat, too few or too many. Both typists have the same blank sheet,
+    and the same settings."""
+    yield from [*spare_crosses(result)] or somebody_left_out(result)
+    yield from crosses_left_out(result)
 
 
 def contrary_ballots(canvass: Canvass) -> Iterator[Message]:

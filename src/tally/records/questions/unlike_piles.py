@@ -31,7 +31,7 @@ from tally.records.questions.at_stake import (
     votes_of,
     within_reach,
 )
-from tally.records.questions.reversed_lines import surely_reversed
+from tally.records.questions.miscopied_lines import surely_reversed
 
 _MOST = 4096  # ballots that people would look through again
 _NEAR_THE_LINE = 4  # candidates whose figures may decide

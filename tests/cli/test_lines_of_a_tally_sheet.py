@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
-from itertools import zip_longest
+from itertools import islice, zip_longest
 from pathlib import Path
+from random import Random
 
 import pytest
 from openpyxl import load_workbook
@@ -226,3 +227,18 @@ def test_a_line_made_to_fit_or_taken_from_the_next(line: tuple[int, ...], words:
     rows[8:] = ("何秋分", *line), ("陈大雪", 58, 36, 6), ("郑小暑", 6, 88, 6)
     run = tally("count", a_workbook(tmp_path / "b.xlsx", {"党委委员": rows}), "--seats", 7, cwd=tmp_path)
     assert (words in run.out, "对一下签了字的计票单：b.xlsx" in run.out) == (True, bool(words)), run.out + run.err
+
+
+@pytest.mark.parametrize(("sizes", "typed"), [((24,) * 5, 0), ((20,) * 6, 0), ((60, 48), 12)])
+def test_counted_sheets_are_no_hand_count_of_the_hall(sizes: Sequence[int], typed: int, tmp_path: Path) -> None:
+    ways = {"○○○○×": 52, "○○○×○": 48, "○○×○○": 8, "×○○○○": 7, "○×○○○": 5}
+    papers = iter(Random(3).sample([*ways], 120, counts=[*ways.values()]))
+    sheets = {}
+    for at, size in enumerate(sizes, start=1):
+        votes = [column.count("○") for column in zip(*islice(papers, size), strict=True)]
+        sheets[f"{at}组"] = figures(NAMES, votes, size)
+    if typed:
+        sheets["流动票箱"] = [NAMES, *map(tuple, papers)]
+    a_workbook(a_folder(tmp_path, names=NAMES, seats=4, present=120) / "b.xlsx", sheets)
+    run = tally("count", "b.xlsx", cwd=tmp_path)
+    assert (run.status, "T857" in run.err) == (0, False), run.err

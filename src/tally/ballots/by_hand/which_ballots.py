@@ -32,7 +32,7 @@ from tally.ballots.notes.write_in_labels import keys_written
 from tally.ballots.other_team import not_added, teams_named
 from tally.ballots.unfollowed.routine_words import HELP
 from tally.domain.ballot import Batch
-from tally.domain.count import AnyPile
+from tally.domain.count import AnyPile, Tallied
 from tally.domain.election import Contest, Election
 from tally.domain.legend import fold
 from tally.domain.problem import Problem
@@ -78,7 +78,8 @@ def _where_noted(grids: Sequence[Grid], piles: Sequence[AnyPile], election: Elec
     for contest, noted, own, whole in by_contest(grids, piles, election):
         yield from _only_by_hand(noted, piles, election)
         if whole:
-            found = [*islice(against_the_whole([*noted, *teams_together(noted)], own, contest, election), 1)]
+            by_hand = [one for one in noted if not _is_a_counted_sheet(one, own)]
+            found = [*islice(against_the_whole([*noted, *teams_together(by_hand)], own, contest, election), 1)]
             if not found and (unread := [one for one in noted if not is_read(one.grid, piles)]):
                 found += islice(
                     chain(_of_named_teams(unread, own, contest), _not_added(unread, own, contest, election)), 1
@@ -86,6 +87,12 @@ def _where_noted(grids: Sequence[Grid], piles: Sequence[AnyPile], election: Elec
             yield from found or islice(_in_their_own_sheets(noted, own, contest), 1)
         else:
             yield from (problem for pile in own for problem in against_a_team(noted, pile, contest, len(own)))
+
+
+def _is_a_counted_sheet(noted: Noted, piles: Sequence[AnyPile]) -> bool:
+    """Whether figures are the very votes of a tally sheet that is counted: they check nothing."""
+    sheets = (pile for pile in piles if isinstance(pile, Tallied) and is_read(noted.grid, [pile]))
+    return any(noted.figures == [who.approve for who in pile.count.candidates] for pile in sheets)
 
 
 def _only_by_hand(noted: Sequence[Noted], piles: Sequence[AnyPile], election: Election) -> Iterator[Problem]:

@@ -68,3 +68,13 @@ def test_a_team_s_faulty_sheet_in_both_entries(faulty: str, asked: bool, tmp_pat
     run = tally("reconcile", "a.xlsx", "b.xlsx", "--apply", "核对.xlsx", "--out", "定.xlsx", cwd=tmp_path)
     assert (run.status, "两份录入都是这样：何秋分、郑小暑" in run.err) == (0, asked), run.err
     assert ("T613" in tally("count", "定.xlsx", cwd=tmp_path).err) == asked
+
+
+@pytest.mark.parametrize("faulty", [(), (2, 3), (1, 3)])
+def test_the_same_slip_in_two_teams_of_four(faulty: tuple[int, ...], tmp_path: Path) -> None:
+    teams = [a_hall(1)[first : first + 24] for first in range(0, 96, 24)]
+    for marks in (marks for at in faulty for marks in teams[at]):
+        marks[2] = "×"
+    sheets = {f"{at + 1}组": [NAMES, *team] for at, team in enumerate(teams)}
+    run = tally("count", a_workbook(tmp_path / "票.xlsx", sheets), "--seats", 3, cwd=tmp_path)
+    assert ("何秋分在这48张里" in run.out, "两边里有一边" in run.out) == (bool(faulty),) * 2, run.out + run.err

@@ -83,3 +83,13 @@ def test_heaps_of_a_paper_with_both_ballots(second: str, told: bool, tmp_path: P
     a_workbook(tmp_path / "票.xlsx", {"Sheet1": [(*NAMES, *others, "张数"), *((*way, times) for way, times in ways)]})
     run = tally("count", "票.xlsx", cwd=tmp_path)
     assert (run.status, "与第2行（14张）的符号相同" in run.err) == (0, told), run.err
+
+
+def test_one_tally_sheet_handed_twice_to_both_typists(tmp_path: Path) -> None:
+    a_folder(tmp_path, names=NAMES, present=100)
+    lines = [(who, got, 50 - got, 0) for who, got in zip(NAMES, (50, 50, 27, 23), strict=True)]
+    sheet = [("领回", 50), ("有效", 50), ("无效", 0), ("候选人姓名", "赞成", "不赞成", "弃权"), *lines]
+    for name, typist in (("a", "张敏"), ("b", "罗白云")):
+        a_workbook(tmp_path / f"{name}.xlsx", {"封面": [("录入人", typist)], "一组": sheet, "二组": sheet})
+    run = tally("count", "a.xlsx", "--second", "b.xlsx", cwd=tmp_path)
+    assert ("双人录入" in run.out, "出自同一个" in run.err, "完全相同" in run.err) == (True, False, True), run.err

@@ -70,18 +70,16 @@ def leave(
 
 
 def _despite_two_entries(canvass: Canvass, record: Mapping[str, Any], said: Sequence[Problem]) -> list[Message]:
-    """Return what agreement does not prove. Two typists who go by position agree on a wrong order, and on a column
-    that their sheet lacks; and a second entry that may be a copy must not take away what a single one would be told.
-    """
+    """Return what agreement does not prove. A second entry that may be a copy must not take away what a single one
+    would be told."""
     from tally.documents.screens.screen import close_seats
     from tally.double_entry.copied_entry import of_one_origin
-    from tally.records.questions.look_first import contrary_ballots, left_out, look_first, order_of_the_paper
+    from tally.records.questions.look_first import look_first, shared_by_typists
 
     files = ([one["path"] for one in record["inputs"] if one["role"] == role] for role in ("ballots", "second"))
     if copied := [*of_one_origin(canvass.election.folder, *files)]:
         return [*copied, *close_seats(record), *look_first(canvass, said)]
-    lacking = (sentence for result in canvass.results for sentence in left_out(result))
-    return [*order_of_the_paper(canvass), *lacking, *contrary_ballots(canvass)]
+    return [*shared_by_typists(canvass, said)]
 
 
 def show_unused(console: Console, unused: Iterable[Unused]) -> None:

@@ -35,7 +35,7 @@ from tally.records.afterwards.second_thoughts import after_counting
 from tally.records.beside.other_files import not_made_use_of
 from tally.records.count_election import count_election
 from tally.records.publish import publish
-from tally.records.questions.look_first import contrary_ballots, look_first
+from tally.records.questions.look_first import look_first, shared_by_typists
 from tally.records.questions.other_readings import printed_as_listed
 from tally.records.store import FILE as RECORD
 from tally.records.store import read_record
@@ -188,8 +188,8 @@ class CountPages:
         told = self._told.get(record["check_code"], ()) if record else ()
         remarks = [with_its_ballots(self.desk, one) for one in (*told, *remarks)]
         lines = [*to_check(record, look_first(canvass, remarks) if canvass else ())] if record else []
-        agreed = contrary_ballots(canvass) if canvass and record and record["entry"] == "double" else ()
-        asked = (*printed_as_listed(canvass), *agreed) if canvass else ()
+        double = record and record["entry"] == "double"
+        asked = (*(shared_by_typists(canvass, remarks) if double else printed_as_listed(canvass)),) if canvass else ()
         unused = (
             (*not_made_use_of(canvass, remarks, record), *beside_candidates(canvass.election))
             if canvass and record

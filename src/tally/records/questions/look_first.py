@@ -27,6 +27,7 @@ from tally.records.questions.ranked_figures import ranked_figures
 from tally.records.questions.slips_together import ASKED_ALONE, only_together
 from tally.records.questions.spare_crosses import crosses_left_out, somebody_left_out, spare_crosses
 from tally.records.questions.tidy_stretches import tidy_stretches
+from tally.records.questions.two_camps import two_camps
 from tally.records.questions.unlike_piles import rather_unlike
 from tally.records.questions.warned_of import warnings_that_decide
 from tally.records.questions.withholding import Withholding, at_most, turned_round, withholding
@@ -50,22 +51,22 @@ _KINDS = {  # what such ballots are, and which slip looks the same
 def look_first(canvass: Canvass, said: Sequence[Problem], *, whole: bool = True) -> Iterator[Message]:
     """Yield for each contest one sentence on such ballots, with their 票号 and whom they concern, and one on a
     stretch, in a pile of which no slip was `said`. Unless it is to be `whole`, it names a handful of ballots."""
-    yield from order_of_the_paper(canvass)
+    yield from _order_of_the_paper(canvass)
     for one in (one for one in canvass.remarks if one.code == DECLARED and "piles" not in one.found.values):
         yield say("{found}。核对过的不是这一处的，宣布以前对照原票。", found=one.found)
     numbered = {one.place for one in said if "numbers" in one.found.values}
     said = [one for one in said if "numbers" not in one.found.values]  # a word on single ballots hides no stretch
     for result in canvass.results:
         yield from warnings_that_decide(canvass, result)
-        looks = (equal_piles, tidy_stretches, nearly_equal_piles, _unlike)
+        looks = (equal_piles, tidy_stretches, nearly_equal_piles, _unlike, two_camps)
         yield from islice(ranked_figures(result, listed=bool(canvass.election.title)), 1)
         yield from islice(chain(*(look(canvass, result, said) for look in looks)), 1)
         yield from islice(perhaps_miscopied(canvass, result, said), 1)
-        yield from left_out(result)
+        yield from _left_out(result)
         yield from _odd_ballots(result, numbered, whole=whole)
 
 
-def order_of_the_paper(canvass: Canvass) -> Iterator[Message]:
+def _order_of_the_paper(canvass: Canvass) -> Iterator[Message]:
     """Yield what only a paper ballot tells: whether its names stand as the headings do. Any number of typists who go
     by position agree on a wrong order."""
     for one in unproven_order(canvass) if canvass.election.title else ():
@@ -73,14 +74,23 @@ def order_of_the_paper(canvass: Canvass) -> Iterator[Message]:
     yield from printed_as_listed(canvass)
 
 
-def left_out(result: ContestResult) -> Iterator[Message]:
+def _left_out(result: ContestResult) -> Iterator[Message]:
     """Yield what the figures show of a column, or a seat, too few or too many. Both typists have the same blank sheet,
     and the same settings."""
     yield from [*spare_crosses(result)] or somebody_left_out(result)
     yield from crosses_left_out(result)
 
 
-def contrary_ballots(canvass: Canvass) -> Iterator[Message]:
+def shared_by_typists(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Message]:
+    """Yield what two entries that agree do not disprove: both typists had the same papers, blank sheets and piles."""
+    yield from _order_of_the_paper(canvass)
+    for result in canvass.results:
+        yield from islice(chain(equal_piles(canvass, result, said), two_camps(canvass, result, said)), 1)
+        yield from _left_out(result)
+    yield from _contrary_ballots(canvass)
+
+
+def _contrary_ballots(canvass: Canvass) -> Iterator[Message]:
     """Yield the few ballots whose signs seem reversed, where they decide. Two entries may agree on them because the
     cells of one were pasted into the other, which leaves no trace."""
     for result in canvass.results:

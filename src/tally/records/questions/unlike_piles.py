@@ -33,7 +33,7 @@ from tally.records.questions.at_stake import (
 )
 from tally.records.questions.miscopied_lines import surely_reversed
 
-_MOST = 4096  # ballots that people would look through again
+MOST = 4096  # ballots that people would look through again
 _NEAR_THE_LINE = 4  # candidates whose figures may decide
 _WORTH_A_LOOK = 50  # once in so many
 _A_PILE = 5  # ballots
@@ -49,7 +49,7 @@ def unlike_piles(canvass: Canvass) -> Iterator[Problem]:
             unmarked = seemingly_unmarked(canvass, result)
             if any(pile.name in unmarked and _lacks_all_approvals(pile, result) for pile in result.piles):
                 continue
-            if (whole := result.count) and len(result.piles) > 1 and whole.ballots <= _MOST:
+            if (whole := result.count) and len(result.piles) > 1 and whole.ballots <= MOST:
                 piles = sorted(result.piles, key=lambda pile: pile.count.valid)  # of two, the lesser is the odd one
                 asks = (_approvals, _overvotes, partial(_abstentions, likes=_by_crosses(result)), _all_void)
                 asked = (one for pile in piles for ask in asks for one in ask(result, whole, pile))
@@ -65,7 +65,7 @@ def _lacks_all_approvals(pile: Pile, result: ContestResult) -> bool:
 
 def rather_unlike(result: ContestResult) -> Iterator[Problem]:
     """Yield the piles with a deciding figure that hardly one of fifty counts out of one box has, the smallest first."""
-    if (whole := result.count) and len(result.piles) > 1 and whole.ballots <= _MOST:
+    if (whole := result.count) and len(result.piles) > 1 and whole.ballots <= MOST:
         for pile in sorted(result.piles, key=lambda pile: pile.count.valid):
             yield from _approvals(result, whole, pile, once_in=_WORTH_A_LOOK)
 
@@ -73,7 +73,7 @@ def rather_unlike(result: ContestResult) -> Iterator[Problem]:
 def too_few_approvals(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Problem]:
     """Ask about a pile that leaves too many seats unused (T880), where nothing that was `said` shows the place."""
     for result in canvass.results:
-        if (whole := result.count) and whole.ballots <= _MOST:
+        if (whole := result.count) and whole.ballots <= MOST:
             for pile in (pile for pile in result.piles if not is_told(pile, canvass, said)):
                 asked = (ask(result, whole, pile) for ask in (_undervotes, surely_reversed, _line_of_a_neighbour))
                 yield from islice(chain.from_iterable(asked), 1)
@@ -90,7 +90,7 @@ def _approvals(
     apart = {
         who: here[who]
         for who in votes
-        if _is_beyond_chance(here[who], own, votes[who], whole.valid, asked[who], once_in)
+        if is_beyond_chance(here[who], own, votes[who], whole.valid, asked[who], once_in)
     }
     alike = {who: (votes[who] - apart[who]) * whole.valid // others for who in apart}
     readings = [(who, Counter({**votes, who: alike[who]})) for who in apart]
@@ -99,7 +99,7 @@ def _approvals(
         readings += [(who, Counter({**votes, who: alike[who] + further[who]})) for who in apart]
     readings += [(who, Counter({**votes, **alike})) for who in [*apart][:1]]
     # Who is far from the line shows it best where columns have changed places; anybody may be that one.
-    safe = (who for who in apart if _is_beyond_chance(here[who], own, votes[who], whole.valid, tries * len(votes)))
+    safe = (who for who in apart if is_beyond_chance(here[who], own, votes[who], whole.valid, tries * len(votes)))
     pairs = [(who, other) for who in safe for other in _likelier(votes, here, who, own, others)]
     wrong = votes - here if alone_right else here
     readings += [(who, _exchanged(votes, wrong, who, other)) for who, other in pairs]
@@ -138,7 +138,7 @@ def _overvotes(result: ContestResult, whole: Count, pile: Pile) -> Iterator[Prob
         here, everywhere = (count.ballots - count.valid for count in (pile.count, whole))
         found = say("无效的{all}张票里有{count}张在这一摞", all=everywhere, count=here)
     many = everywhere < 2 * here and 4 * here < (2 if _LAID_ASIDE.search(pile.name) else 3) * pile.count.ballots
-    odd = many and _is_beyond_chance(here, pile.count.ballots, everywhere, whole.ballots, len(result.piles))
+    odd = many and is_beyond_chance(here, pile.count.ballots, everywhere, whole.ballots, len(result.piles))
     if odd and (names := within_reach(result, votes_of(whole), here)):
         found = say("{found}，不像巧合；这关系到{names}是否当选", found=found, names=names)
         yield warning("T880", pile.name, found, _REMEDY)
@@ -167,7 +167,7 @@ def _abstentions(result: ContestResult, whole: Count, pile: Pile, likes: Mapping
         alone = 3 * here.abstain > 2 * empty and here.abstain <= 2 * unused
         many = 2 * here.abstain >= max(0 if alone else own, everywhere.abstain) and not _LAID_ASIDE.search(pile.name)
         many &= opposed or here.abstain <= 2 * unused  # where only approvals are typed, all others abstain
-        odd = many and _is_beyond_chance(here.abstain, own, everywhere.abstain, alike.valid, tries)
+        odd = many and is_beyond_chance(here.abstain, own, everywhere.abstain, alike.valid, tries)
         if odd and (names := decided_by(result, votes_of(whole), Counter({at: here.abstain}), singly=True)):
             found = say(
                 "对{name}弃权的{all}张票里有{count}张在这一摞，不像巧合：可能没有录；这关系到{names}是否当选",
@@ -195,7 +195,7 @@ def _undervotes(result: ContestResult, whole: Count, pile: Pile) -> Iterator[Pro
     here = here if pile.full is None else max(here, own.valid - pile.full)
     elsewhere = min(everywhere - unused, whole.valid - own.valid)
     many = here > elsewhere >= 0 and 4 * here < 3 * own.valid and not _LAID_ASIDE.search(pile.name)
-    odd = many and _is_beyond_chance(here, own.valid, here + elsewhere, whole.valid, len(result.piles))
+    odd = many and is_beyond_chance(here, own.valid, here + elsewhere, whole.valid, len(result.piles))
     if odd and (names := within_reach(result, votes_of(whole), here)):
         found = say(
             "这一摞的赞成票比选满少{here}票，其余各摞共少{elsewhere}票，不像巧合；这关系到{names}是否当选",
@@ -232,7 +232,7 @@ def _all_void(result: ContestResult, whole: Count, pile: Pile) -> Iterator[Probl
         yield warning("T880", pile.name, found, say("还没有照选票录入的，录完再计；本来就是挑出来的无效票，不用改"))
 
 
-def _is_beyond_chance(here: int, drawn: int, everywhere: int, total: int, tries: int, once_in: int = ONCE_IN) -> bool:
+def is_beyond_chance(here: int, drawn: int, everywhere: int, total: int, tries: int, once_in: int = ONCE_IN) -> bool:
     """Whether so many, or so few, are drawn less than `once_in` so many times so many tries."""
     spread = drawn * everywhere * (total - everywhere) * (total - drawn)
     if not spread or (here * total - drawn * everywhere) ** 2 * total < 9 * spread:  # within three spreads

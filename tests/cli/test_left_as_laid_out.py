@@ -241,7 +241,7 @@ def test_both_entries_under_headings_in_their_own_order(first: str, second: str,
     assert (words in run.err, "顺序" in run.err) == (True, bool(words)), run.err
 
 
-@pytest.mark.parametrize(("answers", "asked"), [("甲甲甲甲", True), ("乙乙甲甲", False)])
+@pytest.mark.parametrize(("answers", "asked"), [("甲 甲 甲 甲", True), ("21 19 24 16", True), ("甲 甲 乙 乙", False)])
 def test_one_typist_s_tally_sheet_dragged_down_the_settlement(answers: str, asked: bool, tmp_path: Path) -> None:
     a_folder(tmp_path, present=40)
     for name, votes in (("a", (38, 36, 21, 24)), ("b", (38, 36, 24, 21))):
@@ -249,6 +249,6 @@ def test_one_typist_s_tally_sheet_dragged_down_the_settlement(answers: str, aske
         rows = [("领回40张，有效40张，无效0张",), ("姓名", "赞成", "不赞成", "弃权"), *lines]
         a_workbook(tmp_path / f"{name}.xlsx", {"党委委员": rows})
     tally("reconcile", "a.xlsx", "b.xlsx", "--out", "核对.xlsx", cwd=tmp_path)
-    settled(tmp_path / "核对.xlsx", [*answers[::-1]])
+    settled(tmp_path / "核对.xlsx", answers.split())
     run = tally("reconcile", "a.xlsx", "b.xlsx", "--apply", "核对.xlsx", "--out", "定.xlsx", cwd=tmp_path)
     assert (run.status, "4处差异都核定为甲" in run.err) == (0, asked), run.err

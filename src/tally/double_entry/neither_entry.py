@@ -102,7 +102,8 @@ def all_for_one(
 ) -> Iterator[Problem]:
     """Warn where several ballots or figures are all settled for one typist, and the other's elect others (T883)."""
     numbers = [*dict.fromkeys(found.first.number for found in differences if isinstance(found.first, Typed))]
-    sides = {settled[id(found)] for found in differences}
+    # A column of the sheet may have been pasted into 核定.
+    sides = {{one.a: "甲", one.b: "乙"}.get(text := settled[id(one)], text) for one in differences}
     figures = sum(isinstance(found.first, Team) for found in differences)
     if max(len(numbers), figures) >= _DRAGGED and sides in ({"甲"}, {"乙"}):
         one, other = (_elected(election, contest, entry.piles(contest)) for entry in entries)

@@ -9,9 +9,13 @@ from pathlib import Path
 import pytest
 import typer
 
+from building import a_whole_folder
 from commanding import every_command
 from running import tally
 from tally.cli.console import open_console
+from tally.cli.result import leave
+from tally.folder.election import read_election
+from tally.records.count_election import count_election
 
 FAILURES = [
     (MemoryError(), "T903", "内存不足", "not enough memory"),
@@ -77,3 +81,14 @@ def test_a_command_that_only_writes_answers_a_program_with_its_files(tmp_path: P
     run = tally("init", tmp_path / "town", "--json")
     assert sorted(run.json["written"]) == [str(path) for path in sorted((tmp_path / "town").iterdir())]
     assert tally("init", tmp_path / "town", "--json").codes == {"T650"}
+
+
+def test_a_failure_after_the_record_was_written_says_so(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    election = read_election(a_whole_folder(tmp_path) / "election.toml")
+    canvass, record = count_election(election, [str(tmp_path / "ballots.xlsx")])
+    monkeypatch.setattr("tally.documents.screens.screen.result_table", None)
+    with pytest.raises(typer.Exit), open_console("zh") as console:
+        leave(console, canvass, record, tmp_path / "out", [])
+    assert f"出错以前已写入 {tmp_path / 'out' / 'result.json'}" in capsys.readouterr().err

@@ -97,7 +97,7 @@ class Console:
 
     def wrote(self, path: str | Path, message: Message | None = None) -> None:
         """Say that a file was written, with `message` where there is more to say about it."""
-        self.written.append(Path(path))
+        self.written += [] if Path(path) in self.written else [Path(path)]
         self.note(message or say("已写入 {path}", path=path))
 
     def close(self) -> None:
@@ -154,7 +154,10 @@ class Console:
         self.tell(gathered)
         told = gathered if self.verbose else leading(gathered)
         errors = errors_among(told)
-        said = say("共{count}处错误，没有写入任何文件。", count=sum(problem.cells for problem in errors))
+        count = sum(problem.cells for problem in errors)
+        said = say("共{count}处错误，没有写入任何文件。", count=count)
+        if self.written:
+            said = say("共{count}处错误；出错以前已写入 {files}。", count=count, files=(*map(str, self.written[:FEW]),))
         sys.stderr.write(self.text(said) + "\n")
         spared = {one.code for one in gathered if one.severity is not Severity.INFO} - {one.code for one in told}
         if spared:

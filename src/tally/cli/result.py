@@ -44,6 +44,7 @@ def leave(
     written, remarks = publish(
         record, folder, canvass.election, ballots, typed=canvass.typed, asked=bool(thoughts), along=along, places=places
     )
+    console.written.append(Path(written))  # whatever fails below, nobody is told that nothing was written
     if console.as_json:
         from tally.domain.check_code import canonical
 

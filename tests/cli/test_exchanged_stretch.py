@@ -78,3 +78,11 @@ def test_the_same_slip_in_two_teams_of_four(faulty: tuple[int, ...], tmp_path: P
     sheets = {f"{at + 1}组": [NAMES, *team] for at, team in enumerate(teams)}
     run = tally("count", a_workbook(tmp_path / "票.xlsx", sheets), "--seats", 3, cwd=tmp_path)
     assert ("何秋分在这48张里" in run.out, "两边里有一边" in run.out) == (bool(faulty),) * 2, run.out + run.err
+
+
+@pytest.mark.parametrize("by", [2, 4])
+def test_no_stretch_of_a_pile_sorted_by_one_candidate(by: int) -> None:
+    for seed in range(5):
+        ballots = sorted(a_hall(seed), key=lambda marks: marks[by])
+        marks = np.where(np.array(ballots).T == "○", int(Mark.APPROVE), int(Mark.OPPOSE)).astype(np.uint8)
+        assert exchanged_stretches(marks) == []

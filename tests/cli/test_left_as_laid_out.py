@@ -252,3 +252,16 @@ def test_one_typist_s_tally_sheet_dragged_down_the_settlement(answers: str, aske
     settled(tmp_path / "核对.xlsx", answers.split())
     run = tally("reconcile", "a.xlsx", "b.xlsx", "--apply", "核对.xlsx", "--out", "定.xlsx", cwd=tmp_path)
     assert (run.status, "4处差异都核定为甲" in run.err) == (0, asked), run.err
+
+
+def test_a_part_of_the_hall_with_one_sheet_in_its_own_order(tmp_path: Path) -> None:
+    a_folder(tmp_path, present=40)
+    for name, slipped in (("a", "○○○×"), ("b", "○○××")):
+        head, *rows = ballot_rows([slipped, *TEN[1:]])
+        moved = [(*row[:3], row[4], row[3]) for row in (head, *rows[1:])]
+        a_workbook(tmp_path / f"{name}.xlsx", {"一组": [head, rows[0]], "二组": moved})
+    tally("reconcile", "a.xlsx", "b.xlsx", "--out", "核对.xlsx", cwd=tmp_path)
+    settled(tmp_path / "核对.xlsx", ["甲"])
+    assert (
+        "T219" in tally("reconcile", "a.xlsx", "b.xlsx", "--apply", "核对.xlsx", "--out", "定.xlsx", cwd=tmp_path).err
+    )

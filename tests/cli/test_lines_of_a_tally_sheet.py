@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
-from itertools import islice, zip_longest
+from itertools import zip_longest
 from pathlib import Path
 from random import Random
 
@@ -190,7 +190,7 @@ def test_ranked_figures_beside_names_as_listed(votes: Sequence[int], asked: bool
 
 @pytest.mark.parametrize(
     ("votes", "asked"),
-    [((115, 36, 112, 107, 66, 102, 69, 114, 104), True), ((115, 114, 112, 107, 104, 102, 69, 66, 36), False)],
+    [((115, 36, 112, 107, 66, 102, 69, 114, 104), True), ((36, 66, 69, 102, 104, 107, 112, 114, 115), False)],
 )
 def test_names_in_an_order_that_neither_ballot_nor_votes_explain(
     votes: Sequence[int], asked: bool, tmp_path: Path
@@ -229,16 +229,15 @@ def test_a_line_made_to_fit_or_taken_from_the_next(line: tuple[int, ...], words:
     assert (words in run.out, "对一下签了字的计票单：b.xlsx" in run.out) == (True, bool(words)), run.out + run.err
 
 
-@pytest.mark.parametrize(("sizes", "typed"), [((24,) * 5, 0), ((20,) * 6, 0), ((60, 48), 12)])
-def test_counted_sheets_are_no_hand_count_of_the_hall(sizes: Sequence[int], typed: int, tmp_path: Path) -> None:
-    ways = {"○○○○×": 52, "○○○×○": 48, "○○×○○": 8, "×○○○○": 7, "○×○○○": 5}
-    papers = iter(Random(3).sample([*ways], 120, counts=[*ways.values()]))
+@pytest.mark.parametrize("teams", ["FFFFF", "FFFFB"])
+def test_what_teams_counted_is_no_hand_count_of_the_hall(teams: str, tmp_path: Path) -> None:
+    """Teams with figures alone, or with ballots. The last, which is the largest, turns the fourth seat."""
     sheets = {}
-    for at, size in enumerate(sizes, start=1):
-        votes = [column.count("○") for column in zip(*islice(papers, size), strict=True)]
-        sheets[f"{at}组"] = figures(NAMES, votes, size)
-    if typed:
-        sheets["流动票箱"] = [NAMES, *map(tuple, papers)]
-    a_workbook(a_folder(tmp_path, names=NAMES, seats=4, present=120) / "b.xlsx", sheets)
+    for at, (form, fourth, fifth) in enumerate(zip(teams, (13, 14, 12, 13, 6), (9, 8, 11, 9, 22), strict=True), 1):
+        papers = Random(at).sample(["○○○○×", "○○○×○", "○○×○○"], fourth + fifth + 1, counts=(fourth, fifth, 1))
+        votes = [column.count("○") for column in zip(*papers, strict=True)]
+        typed = [HEADER, *((100 * at + number, *marks) for number, marks in enumerate(papers, start=1))]
+        sheets[f"{at}组"] = figures(NAMES, votes, len(papers)) if form == "F" else typed
+    a_workbook(a_folder(tmp_path, names=NAMES, seats=4, present=122) / "b.xlsx", sheets)
     run = tally("count", "b.xlsx", cwd=tmp_path)
     assert (run.status, "T857" in run.err) == (0, False), run.err

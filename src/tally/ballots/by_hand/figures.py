@@ -125,9 +125,7 @@ def teams_together(noted: Sequence[Noted]) -> Iterator[Noted]:
         ):
             alike[one.grid.place()].append(one)  # teams are called after anything: people, quarters, 票号
     for teams in alike.values():
-        *lesser, greatest = sorted(teams, key=lambda one: sum(one.figures))
-        a_sum = 3 * sum(greatest.figures) >= 2 * sum(sum(one.figures) for one in lesser)
-        for some in (teams, lesser if a_sum else []):
+        for some in (teams, sorted(teams, key=lambda one: sum(one.figures))[:-1]):
             if len(some) > 1:
                 sums = map(sum, zip(*(one.figures for one in some), strict=True))
                 yield replace(some[0], texts=[f"{votes}票" for votes in sums])

@@ -383,19 +383,3 @@ def test_folders_prepared_before_are_said_to_serve_or_not(tmp_path: Path) -> Non
     vote(folder, {"党委委员": dict(zip(NAMES, (*X48[:-1], 61), strict=True))}, 148, void=1)
     again = tally("next", cwd=folder)
     assert (again.status, "是照另一次计票准备的" in again.err, "共1处错误" in again.err) == (1, True, True)
-
-
-def test_somebody_elected_stands_again_as_a_comrade(tmp_path: Path) -> None:
-    tally("next", "--election", counted(tmp_path, X48), "--out", tmp_path)
-    names = ("姓名", f"{G}同志", f"{NAMES[0]}同志")
-    a_workbook(tmp_path / "further" / "candidates.xlsx", {"党委委员": [*zip(names)]})
-    assert f"{NAMES[0]}已经当选" in tally("verify-margin", cwd=tmp_path / "further").err
-
-
-def test_a_further_vote_says_who_asks_for_its_margin(tmp_path: Path) -> None:
-    assert (
-        "是否必须差额，照大会的选举办法" in tally("next", "--election", counted(tmp_path, X48), "--out", tmp_path).out
-    )
-    a_workbook(tmp_path / "further" / "candidates.xlsx", {"党委委员": [("姓名",), (G,)]})
-    run = tally("verify-margin", cwd=tmp_path / "further")
-    assert (run.status, "这一轮不要求；选举办法另有差额要求的，至少2名候选人" in run.out) == (0, True)

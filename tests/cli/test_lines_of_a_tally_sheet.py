@@ -241,3 +241,11 @@ def test_what_teams_counted_is_no_hand_count_of_the_hall(teams: str, tmp_path: P
     a_workbook(a_folder(tmp_path, names=NAMES, seats=4, present=122) / "b.xlsx", sheets)
     run = tally("count", "b.xlsx", cwd=tmp_path)
     assert (run.status, "T857" in run.err) == (0, False), run.err
+
+
+@pytest.mark.parametrize(("ballots", "asked"), [(100, True), (99, False)])
+def test_five_votes_either_way_are_too_few_to_ask(ballots: int, asked: bool, tmp_path: Path) -> None:
+    """47 to 53 is six votes, 47 to 52 five; the other way round each would take the last seat."""
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": figures(NAMES, (95, 97, 96, 47, 51), ballots)})
+    run = tally("count", "b.xlsx", "--seats", 4, cwd=tmp_path)
+    assert ("何秋分的赞成、不赞成对调" in run.out) == asked, run.out + run.err

@@ -71,6 +71,29 @@ def press(page: Any, key: str) -> None:
         page.keyboard.press(key)
 
 
+# What becomes of a request, as the page's script learns it: a broken connection is a `fetch` that throws.
+FATES = {
+    "lost": "throw new TypeError('Failed to fetch')",
+    "unanswered": "await send(); throw new TypeError('Failed to fetch')",
+    "held": "await new Promise((release) => (window.release = release)); return send()",
+}
+
+
+def next_request(page: Any, fate: str) -> None:
+    """Let the page's next request be `lost`, arrive `unanswered`, or be `held` until `release()` is called in it.
+
+    Not by `page.route`: switched on in a page that is open, it now and then lets a request pass unseen.
+    """
+    page.evaluate(f"""() => {{
+        const real = window.fetch;
+        window.fetch = async (...request) => {{
+            window.fetch = real;
+            const send = () => fetch(...request);
+            {FATES[fate]};
+        }};
+    }}""")
+
+
 MARKS = {"○": "", "赞成": "", "×": "oppose", "不赞成": "oppose", "反对": "oppose", "弃权": "blank", "": "blank",
          "√": "*1", "○×": "*2", "?": "*3"}  # fmt: skip
 VOID = ("无法辨认", "非本次选票", "有记号", "破损", "其他")

@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 from openpyxl import load_workbook
 
-from at_the_desk import Started, few, press, type_ballot, wait_for
+from at_the_desk import Started, few, next_request, press, type_ballot, wait_for
 from building import a_workbook, edit_settings
 from calling import a_desk, type_in
 from desk.test_renumbering import AGAINST, against, typed
@@ -180,12 +180,11 @@ def test_a_name_put_right_keeps_its_place_on_the_paper(page: Any, start: Start, 
 def test_keys_meant_for_a_field_mark_no_ballot(page: Any, start: Start, congress: Path) -> None:
     typed(Desk(congress), FIRST, ("89", "79"))
     page.goto(start(congress).entry("committee"))
-    slow: list[Any] = []
-    page.route("**/ballots", lambda route: slow.append(route), times=1)
-    with page.expect_request("**/ballots"):
-        keys(page, "19E")
+    next_request(page, "held")
+    keys(page, "19E")
+    page.wait_for_function("() => 'release' in window")
     keys(page, "g2E")  # while the disk is busy
-    slow[0].continue_()
+    page.evaluate("() => release()")
     page.get_by_text("刚才按得太快").wait_for()
     keys(page, "2E")
     page.get_by_text("原来这样录的").wait_for()

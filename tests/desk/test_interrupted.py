@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from at_the_desk import few, type_ballot, wait_for
+from at_the_desk import few, next_request, type_ballot, wait_for
 from building import a_folder, edit_settings
 from desk.test_every_key import Start, keys, stands
 from desk.test_renumbering import AGAINST, against, typed
@@ -47,7 +47,7 @@ def test_the_ballot_before_is_this_pages_own(page: Any, start: Start, congress: 
 
 def test_an_answer_is_lost(page: Any, start: Start, congress: Path) -> None:
     page.goto(start(congress).entry("committee"))
-    page.route("**/ballots", lambda route: (route.fetch(), route.abort()), times=1)
+    next_request(page, "unanswered")
     keys(page, "89E12E")
     page.get_by_text("都没有录进去：从第 2 张接着录").wait_for()
     assert [*map(against, stands(congress))] == ["89"]
@@ -56,7 +56,7 @@ def test_an_answer_is_lost(page: Any, start: Start, congress: Path) -> None:
 def test_a_ballot_typed_again_in_a_new_page_is_not_added_by_the_old(page: Any, start: Start, congress: Path) -> None:
     address, new = start(congress).entry("committee"), page.context.new_page()
     page.goto(address)
-    page.route("**/ballots", lambda route: route.abort(), times=1)
+    next_request(page, "lost")
     keys(page, "89E")
     page.get_by_text("没有存好").wait_for()
     new.goto(address)

@@ -232,3 +232,9 @@ def test_a_ruling_without_effect_and_one_that_changes_what_was_clear(tmp_path: P
         "T399": "warning",
     }
     assert record["contests"][0]["candidates"][0]["approve"] == 8
+
+
+def test_a_whole_ballot_as_the_messages_call_it(tmp_path: Path) -> None:
+    town = a_town(tmp_path, [CLEAR], ruling(1, "整张票", "无效", reason="破损"))
+    assert contest(town)["ballots"]["invalid_reasons"] == {"damaged": 1}
+    assert '"column": "整票"' in (town / "out" / "result.json").read_text(encoding="utf-8")  # recount.py goes by it

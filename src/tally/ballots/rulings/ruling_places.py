@@ -22,7 +22,8 @@ from tally.names.brackets import describes
 from tally.names.namesakes import keys_of, written_in
 from tally.names.normalise import find_person, normalise
 
-WHOLE = frozenset({"", "整票", "整票无效"})
+_IN_WORDS = ("整张票", "整张选票", "整张")  # as messages call it; a record says 整票, which recount.py goes by
+WHOLE = frozenset({"", "整票", "整票无效", *_IN_WORDS})
 A_NAME = regex(r"(?:name|姓名)\s*[:：](.*)", re.IGNORECASE | re.DOTALL)
 _DIGITS = str.maketrans("一二三四五六七八九", "123456789")
 _BOX = regex(r"另选他人\d{0,3}(符号)?")
@@ -67,7 +68,7 @@ def resolve(
         Ruling(
             contest.id,
             values["ballot"].strip(),
-            column,
+            "整票" if column in _IN_WORDS else column,
             read_as,
             values["by"].strip(),
             values["reason"].strip(),

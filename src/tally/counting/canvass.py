@@ -62,6 +62,7 @@ class Pile:
     marks: Marks | None = field(default=None, compare=False)  # of its first ballots
     summed: Summed = field(default_factory=dict, compare=False)
     stretches: tuple[Pile, ...] = field(default=(), compare=False)  # its parts, where only borders show them
+    by_number: Marks | None = field(default=None, compare=False)  # `marks` by 票号, where its rows stand otherwise
 
     @property
     def lines(self) -> list[int]:

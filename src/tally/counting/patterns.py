@@ -57,6 +57,13 @@ class Patterns:
     numbered: Order = field(default_factory=_nothing)
     heaped: bool = False
 
+    def marks_by_number(self) -> Marks | None:
+        """Return `marks` in the order of the 票号, where all are kept and the rows do not stand so."""
+        if self.marks is None or not 0 < len(self.numbered) == self.marks.shape[1]:
+            return None
+        where = {pattern: at for at, pattern in enumerate(self.order.tolist())}
+        return self.marks[:, [where.get(pattern, 0) for pattern in self.numbered.tolist()]]  # a partial may lie
+
     def __add__(self, other: Patterns) -> Patterns:
         """Return the patterns of two parts of one pile, this one first."""
         if not self.ballots or not other.ballots:

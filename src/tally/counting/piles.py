@@ -112,7 +112,7 @@ def as_pile(pile: PileCount) -> Pile:
     teams = {team.team: as_pile(team) for team in pile.teams}
     traces = pile.withheld, pile.columns, pile.full, teams, pile.patterns.marks, pile.summed
     stretches = tuple(map(as_pile, pile.stretches))
-    return Pile(pile.name, pile.count, pile.seen, pile.numbers, *traces, stretches)
+    return Pile(pile.name, pile.count, pile.seen, pile.numbers, *traces, stretches, pile.patterns.marks_by_number())
 
 
 def read_piles(

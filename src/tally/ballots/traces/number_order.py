@@ -10,7 +10,7 @@ import numpy.typing as npt
 
 from tally.ballots.traces.filled_down import MOST
 from tally.domain.ballot import Batch
-from tally.domain.message import say
+from tally.domain.message import Message, say
 from tally.domain.problem import Problem
 from tally.domain.regex import regex
 
@@ -44,6 +44,11 @@ def is_sorted_by_marks(batch: Batch) -> bool:
     return any(_IN_A_STRETCH * max(times, 2) <= ballots for times, ballots in zip(changes, unusual, strict=True))
 
 
+def in_that_order(found: Message) -> Message:
+    """Return what was found in the order of the 票号, so that people look in it too."""
+    return say("按票号排好来看：{found}", found=found)
+
+
 def said_by_number(problems: Iterable[Problem]) -> list[Problem]:
-    """Return what was found in that order, so that people look in it too."""
-    return [replace(one, found=say("按票号排好来看：{found}", found=one.found)) for one in problems]
+    """Return problems that were found `in_that_order`."""
+    return [replace(one, found=in_that_order(one.found)) for one in problems]

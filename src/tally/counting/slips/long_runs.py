@@ -97,8 +97,8 @@ def _is_an_odd_way(whole: Marks, first: int, last: int) -> bool:
 
 
 def longest_alike(piles: Sequence[Marks]) -> Iterator[Run]:
-    """Yield the runs of differing ballots that all approve somebody, or all do not, as in hardly one mixed count of
-    fifty: rows that were picked by a filter and pasted, or a short drag. They too are only worth a look."""
+    """Yield the runs of differing ballots that all approve somebody, or all do not, as one person has them in hardly
+    one mixed count of thirty: rows picked by a filter and pasted, or a short drag. They too are only worth a look."""
     whole = np.hstack(piles)
     order, approved = order_of(whole), whole == int(Mark.APPROVE)
     bounds = [*pairwise([0, *accumulate(pile.shape[1] for pile in piles)])]

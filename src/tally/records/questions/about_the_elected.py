@@ -29,6 +29,7 @@ from tally.records.questions.other_readings import other_order_on_trial, other_r
 from tally.records.questions.right_to_stand import (
     right_to_stand,
 )
+from tally.records.questions.sorted_rows import slips_before_sorting
 from tally.records.questions.split_votes import split_votes
 from tally.records.questions.two_of_a_name import two_of_a_name
 from tally.records.questions.unlike_piles import too_few_approvals, unlike_piles
@@ -56,6 +57,7 @@ def about_the_elected(canvass: Canvass, record: Mapping[str, Any], *, trial: boo
         too_few_approvals,
         _of_teams,
         other_columns,
+        slips_before_sorting,
         _of_stretches,
         short_ballots,
         lone_abstentions,

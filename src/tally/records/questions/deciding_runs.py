@@ -9,7 +9,7 @@ from itertools import chain, islice
 from math import isqrt
 
 from tally.ballots.traces.filled_down import MOST
-from tally.counting.canvass import Canvass, ContestResult
+from tally.counting.canvass import Canvass, ContestResult, Pile
 from tally.counting.slips.change_point import change_point
 from tally.counting.slips.long_runs import long_runs
 from tally.counting.slips.slid_column import slid_column
@@ -25,16 +25,27 @@ from tally.records.questions.at_stake import (
     within_reach,
 )
 
+_A_FEW = 5  # ballots, fewer than any run that is asked about
+
 
 def deciding_runs(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Problem]:
     """Ask about one run (T888) or leap (T880) of each contest, in a pile of which nothing like it has been `said`."""
     for result in canvass.results:
         told = {pile.name for pile in result.piles if pile.marks is not None and is_told(pile, canvass, said)}
-        singly = replace(result, piles=tuple(typed_singly(canvass, result)))
+        own = {pile.name for pile in typed_singly(canvass, result)}
+        singly = replace(
+            result, piles=tuple(pile for pile in result.piles if pile.name in own or _lies_as_it_came(pile))
+        )
         unmarked = seemingly_unmarked(canvass, result)  # beside these, any run of approvals looks rare
         sound = replace(singly, piles=tuple(pile for pile in singly.piles if pile.name not in unmarked))
         asked = (one for one in chain(_slides(singly), _of_contest(sound), _leaps(result)) if one.place not in told)
         yield from islice(asked, 1)
+
+
+def _lies_as_it_came(pile: Pile) -> bool:
+    """Whether 张数 only spares the typist a row now and then, where a few equal ballots follow one another."""
+    sizes = [size for _, size in pile.numbers.heaps]
+    return bool(sizes) and max(sizes) <= _A_FEW and 2 * sum(sizes) < pile.count.ballots
 
 
 def _slides(result: ContestResult) -> Iterator[Problem]:

@@ -10,6 +10,7 @@ from collections.abc import Iterator, Sequence
 from itertools import groupby, product
 
 from tally.ballots.traces.filled_down import MOST
+from tally.ballots.traces.number_order import in_that_order
 from tally.counting.canvass import Canvass, ContestResult
 from tally.counting.patterns import order_of
 from tally.counting.slips.change_point import constant_from_the_top
@@ -32,12 +33,18 @@ from tally.records.questions.at_stake import (
     votes_of,
     within_reach,
 )
+from tally.records.questions.sorted_rows import as_typed
 
 
 def tidy_stretches(canvass: Canvass, result: ContestResult, said: Sequence[Problem]) -> Iterator[Message]:
     """Yield a sentence for each, the most telling first, in piles of which no slip was `said`."""
+    typed = as_typed(result)
     for look in (_echoed, _heaps_echoed, _far_apart, _sorted_or_dragged, _exchanged, _from_the_top, _equal):
-        yield from look(canvass, result, said)
+        if not (typed and look is _far_apart):  # sorting brings rare rows together, and in the same order
+            yield from look(canvass, result, said)
+    if typed:
+        for look in (_echoed, _far_apart, _exchanged, _equal):
+            yield from map(in_that_order, look(canvass, typed, said))
 
 
 def _sorted_or_dragged(canvass: Canvass, result: ContestResult, said: Sequence[Problem]) -> Iterator[Message]:

@@ -32,10 +32,11 @@ from tally.records.beside.notes import notes_beside
 from tally.records.beside.other_candidates import margin_in_doubt
 from tally.records.beside.other_folders import other_folders
 from tally.records.beside.other_results import counted_for_another_end
+from tally.records.beside.recorded_count import MOST_FILES
 from tally.records.beside.saved_early import saved_early
 from tally.records.beside.superseded import superseded
 from tally.records.beside.unread_rules import later_settings, unread_rules
-from tally.records.beside.unused_ballots import MOST_BALLOTS, MOST_FILES, other_ballots, piles_of
+from tally.records.beside.unused_ballots import MOST_BALLOTS, other_ballots, piles_of
 from tally.records.beside.workbooks import MOST_BYTES
 from tally.records.beside.written_tables import corrected_in_tables
 from tally.records.lying_about import unread_texts

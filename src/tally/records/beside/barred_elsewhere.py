@@ -19,7 +19,7 @@ from tally.folder.roster import ROSTER
 from tally.names.normalise import name_key
 from tally.records.beside.lives import barred_in_lives
 from tally.records.beside.other_candidates import A_LIST, notes_in
-from tally.records.beside.unused_ballots import MOST_FILES
+from tally.records.beside.recorded_count import MOST_FILES
 from tally.records.beside.workbooks import MOST_BYTES, too_wide
 from tally.sheets.table import Table
 from tally.sheets.workbook import open_workbook

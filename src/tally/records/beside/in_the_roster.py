@@ -14,8 +14,8 @@ from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, warning
 from tally.folder.roster import ROSTER
+from tally.records.beside.recorded_count import MOST_FILES
 from tally.records.beside.tables import Piles, in_a_table
-from tally.records.beside.unused_ballots import MOST_FILES
 from tally.records.beside.workbooks import MOST_BYTES, too_wide
 from tally.sheets.grid import Grid
 from tally.sheets.workbook import open_workbook

@@ -17,7 +17,8 @@ from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, warning
 from tally.records.beside.later_work import COPYING
-from tally.records.beside.unused_ballots import MOST_FILES, as_counted, piles_of
+from tally.records.beside.recorded_count import MOST_FILES
+from tally.records.beside.unused_ballots import as_counted, piles_of
 from tally.records.beside.workbooks import MOST_BYTES
 from tally.records.journal import sha256
 from tally.records.lying_about import TEXTS, put_by_people, rooms, unread_texts

@@ -27,7 +27,7 @@ from tally.folder.bars import bar
 from tally.folder.roster import ROSTER
 from tally.names.normalise import name_key
 from tally.records.beside.other_candidates import A_LIST, OF_OTHERS, is_against, short_lines
-from tally.records.beside.unused_ballots import MOST_FILES
+from tally.records.beside.recorded_count import MOST_FILES
 from tally.records.beside.workbooks import MOST_BYTES
 from tally.records.vote_chain import seen_from
 from tally.sheets.grid import Grid

@@ -9,7 +9,7 @@ from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
-from tally.records.beside.unused_ballots import MOST_FILES
+from tally.records.beside.recorded_count import MOST_FILES
 from tally.records.beside.workbooks import MOST_BYTES
 
 _EXTENDS = regex(rb"(?m)^(\xef\xbb\xbf)?[ \t]*extends *=")

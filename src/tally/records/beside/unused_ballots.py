@@ -6,26 +6,20 @@ among the ballots counted, or no ballots at all. Parts that cannot be compared o
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import replace
-from functools import cached_property
-from itertools import chain, islice, product
-from operator import attrgetter
+from itertools import chain
 from pathlib import Path
 
 from tally.ballots.ballot_columns import TO_VOID
 from tally.ballots.by_hand.figures import noted_for_each
 from tally.ballots.by_hand.which_ballots import other_result
-from tally.ballots.heading_words import COVER, HEADER_WITHIN
-from tally.ballots.other_team import are_other_teams, teams_named
-from tally.ballots.rulings.rulings_file import SHEETS, holds_rulings, is_a_blank_form, read_rulings
-from tally.counting.canvass import ranked_people
-from tally.counting.decide import decide
+from tally.ballots.other_team import teams_named
+from tally.ballots.rulings.rulings_file import SHEETS, holds_rulings, read_rulings
 from tally.counting.pieces import PileCount
 from tally.counting.piles import Counted, Scope, read_piles
 from tally.counting.seen_numbers import doubles
-from tally.domain.count import AnyPile, Count
+from tally.domain.count import AnyPile
 from tally.domain.election import Contest, Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, info, warning
@@ -33,21 +27,11 @@ from tally.domain.recorded import Record
 from tally.domain.regex import regex
 from tally.folder.election import FILE as ELECTION
 from tally.folder.election import read_election
-from tally.records import journal
-from tally.records.beside.other_results import elects_others, other_people
-from tally.records.beside.parts import (
-    TELLING,
-    Part,
-    contradicts,
-    each_team_once,
-    is_a_version,
-    is_among,
-    is_close,
-    may_be_further,
-    nearest,
-    recorded_piles,
-)
-from tally.records.beside.summed_parts import against_the_sum
+from tally.records.beside.other_lists import said_in_tables
+from tally.records.beside.other_results import elects_others
+from tally.records.beside.parts import Part, contradicts, is_a_version, is_among
+from tally.records.beside.parts_together import against_the_parts
+from tally.records.beside.recorded_count import MOST_FILES, OTHERS, REMEDY, UNREAD, RecordedCount, is_whole, total_of
 from tally.records.beside.workbooks import CORRECTED, HAND_COUNT, LATER, too_wide, workbooks_beside
 from tally.records.count_election import count_election
 from tally.records.store import ENTRIES, as_typed
@@ -58,15 +42,12 @@ from tally.sheets.paths import SheetPath
 from tally.sheets.workbook import open_workbook
 
 # The hall waits, so only what it types by hand is looked into.
-MOST_BALLOTS, MOST_FILES = 4096, 8
+MOST_BALLOTS = 4096
 MOST_BESIDE = 64  # workbooks: a secretariat keeps its agenda and seating plans in the same folder
 NO_BALLOTS = frozenset({"T330", "T333", "T353", "T378"})  # how lists of names and printed results are refused
 _OF_FIGURES = frozenset({"T319", "T378"})
 _AGAINST_THE_MARKS = frozenset({"T340", "T509", "T511", "T857", "T878", "T879", "T882", "T807", "T885", "T887"})
 _EARLIER = regex("推荐|预选|测评|酝酿|上[届次]|第.[轮次]投票")  # the same people had other votes there
-_OTHERS = say("这里的选票没有计入，或与所计的不同")
-_UNREAD = say("这个文件里可能也有选票，没有读入")
-_REMEDY = say("是漏计的，和其他录入表一起计票；是更正，改进所计的那一份；用不着的，移出选举目录")
 
 
 def unused_ballots(
@@ -94,7 +75,7 @@ def unused_ballots(
                     for problem in dict.fromkeys(count.against(SheetPath(path), shown := seen_from(path, folder))):
                         said.add(shown)
                         yield problem
-            for problem in dict.fromkeys(count.against_the_parts()):
+            for problem in dict.fromkeys(against_the_parts(count, count.parts)):
                 said.add(problem.place)
                 yield problem
             for problem in count.against_the_hand_counts():
@@ -108,10 +89,12 @@ def other_ballots(record: Record, election: Election, parts: Mapping[str, SheetP
     for shown, part in parts.items():
         with suppress(Problems, OSError):
             found += count.against(part, shown, however_old=True)
-    together = [one for one in count.against_the_parts() if one.code != "T873" or "names" in one.found.values]
+    together = [
+        one for one in against_the_parts(count, count.parts) if one.code != "T873" or "names" in one.found.values
+    ]
     lists = {file["path"] for file in record["inputs"]}  # of candidates and electors: these cannot be read as ballots
-    unread = (one for one in found if one.found == _UNREAD and one.place not in lists)
-    others = (one for one in found if one.found == _OTHERS or "names" in one.found.values)
+    unread = (one for one in found if one.found == UNREAD and one.place not in lists)
+    others = (one for one in found if one.found == OTHERS or "names" in one.found.values)
     return [*dict.fromkeys((*others, *together, *unread))]
 
 
@@ -131,27 +114,13 @@ def as_counted(record: Record, folder: Path) -> Election:
     return as_collected(read_election(folder / ELECTION), record)
 
 
-class _Count:
-    """A record and the files that it was counted from; they are read again only where a part lies beside them."""
+class _Count(RecordedCount):
+    """A count that other files are held against one by one; what tells only with the others is gathered."""
 
     def __init__(self, record: Record, election: Election) -> None:
-        self.record, self.election = record, election
-        counted = (file for file in record["inputs"] if file["role"] == "ballots")
-        self.files = [as_typed(file, election.folder / file["path"]) for file in counted]
-        self._parts: list[Part] = []
+        super().__init__(record, election)
+        self.parts: list[Part] = []
         self._figures: list[Grid] = []  # sheets with a number beside each candidate, and no tally sheets
-
-    @cached_property
-    def away(self) -> bool:
-        """Whether some of the files stayed at their counting places."""
-        files = (self.election.folder / file["path"] for file in self.record["inputs"] if file["role"] == "ballots")
-        return "contests" in self.record and not all(file.is_file() for file in files)
-
-    @cached_property
-    def counted(self) -> Counted:
-        if self.away:
-            return recorded_piles(self.record)
-        return read_piles(self.election, self.files, scope=Scope.ENTRY)
 
     def against(self, part: SheetPath, shown: str, *, however_old: bool = False) -> Iterator[Problem]:
         """Yield what another file has against the record."""
@@ -159,7 +128,7 @@ class _Count:
         if not however_old and self._is_overtaken(other, path):
             return
         if any(one.code == "T112" for one in other.problems):  # nobody knows whom it would elect
-            yield warning("T873", shown, _UNREAD, _REMEDY)
+            yield warning("T873", shown, UNREAD, REMEDY)
             return
         if self._lacks_our_rulings(other):
             other = read_piles(self.election, [str(part)], scope=Scope.ENTRY, rulings=self.counted.rulings)
@@ -169,7 +138,7 @@ class _Count:
             from tally.records.beside.tables import heads_counted
 
             listed = is_no_entry(path, refused=bool(other.refused))
-            yield from heads_counted(path, shown, self.election, self._ruled) if listed else found
+            yield from heads_counted(path, shown, self.election, self.ruled) if listed else found
 
     def _lacks_our_rulings(self, other: Counted) -> bool:
         """Whether an entry has only some of the record's rulings: those on a counted sheet hold for its ballots too."""
@@ -197,7 +166,7 @@ class _Count:
             self._note_figures(other, path, shown)
         if other.refused:  # an entry with slips may be another place's, a list of our own 票号 is not
             listed = {one.code for one in other.problems} & NO_BALLOTS
-            yield from (one for one in self._by_numbers(path, shown) if listed or one.code == "T511")
+            yield from (one for one in said_in_tables(self, path, shown) if listed or one.code == "T511")
         piles = [] if _EARLIER.search(path.stem) else [pile for pile in chain(*other.piles.values()) if pile.read]
         new = [pile for pile in piles if not is_among(pile, self.counted.piles[pile.contest])]
         pairs = ((pile, own) for pile in piles for own in self.counted.piles[pile.contest])
@@ -206,67 +175,25 @@ class _Count:
             is_a_version(one, own) or (mends and one in new and doubles([one.numbers, own.numbers]))
             for one, own in pairs
         ):
-            yield warning("T873", shown, _OTHERS, _REMEDY)
+            yield warning("T873", shown, OTHERS, REMEDY)
         elif new:
-            yield info("T873", shown, _OTHERS)
-
-    def against_the_parts(self) -> Iterator[Problem]:
-        """Yield what the parts that were met have against the record: all teams together, or one in its own place."""
-        for kept in self.record.get("contests", ()):
-            counted = self.counted.piles[kept["id"]] if self._parts else ()
-            parts = [(shown, pile) for shown, pile in self._parts if pile.contest == kept["id"]]
-            # Single ballots and tally sheets may be of the same teams, and of two versions either may be the right one.
-            for seen, some in product((True, False), (parts, parts[::-1])):
-                alike = [part for part in some if part[1].seen is seen]
-                teams = each_team_once(alike, kept["ballots"]["collected"])
-                every, once = (sorted((pile for _, pile in of), key=attrgetter("name")) for of in (alike, teams))
-                contest = self.election.contest(kept["id"])
-                yield from [*self._of_teams(kept, teams, counted)] or against_the_sum(every, once, counted, contest)
-
-    def _of_teams(self, kept: Record, teams: Sequence[Part], counted: Sequence[PileCount]) -> Iterator[Problem]:
-        if len(teams) > 1 and _is_whole(total := self._total(kept, (pile for _, pile in teams)), kept):
-            yield from self._elects(kept, total, "、".join(sorted({shown for shown, _ in teams})))
-            return
-        for shown, pile in teams:
-            further = may_be_further(pile, counted)
-            own = None if further and teams_named(pile.team or pile.name) else nearest(pile, counted)
-            instead = (pile, *(other for other in counted if other is not own))
-            if own and (said := [*self._elects(kept, self._total(kept, instead), shown)]):
-                yield from said
-            elif (
-                further
-                and not (own and is_close(pile, own))
-                and any(self._elects(kept, self._total(kept, (pile, *counted)), shown))
-            ):
-                yield warning("T873", shown, say("这里的票如果还没有计入，加上以后当选的人不同"), _REMEDY)
+            yield info("T873", shown, OTHERS)
 
     def against_the_hand_counts(self) -> Iterator[Problem]:
         """Yield what the lists of votes that were met have against the ballots (T857)."""
         piles = [pile for some in self.counted.batches.values() for pile in some] if self._figures else []
         return other_result(self._figures, piles, self.election)
 
-    def _total(self, kept: Record, piles: Iterable[PileCount]) -> Count:
-        return sum((pile.count for pile in piles), Count.zero(kept["id"], len(kept["candidates"])))
-
-    def _elects(self, kept: Record, total: Count, shown: str) -> Iterator[Problem]:
-        people = ranked_people(self.election, self.election.contest(kept["id"]), total)
-        elected = decide(people, kept["places"], kept["majority"]["need"]).elected
-        names = [kept["candidates"][who]["name"] if isinstance(who, int) else total.spellings[who] for who in elected]
-        said = other_people(kept, names, shown)
-        counted = (file["path"] for file in self.record["inputs"] if file["role"] == "ballots")
-        further = all(are_other_teams(shown, path) for path in counted)  # then it is hardly a version of ours
-        return (replace(one, remedy=_REMEDY) for one in said) if further else said
-
     def _of_file(self, other: Counted, path: Path, shown: str) -> Iterator[Problem]:
         codes, earlier = {one.code for one in other.problems}, _EARLIER.search(path.stem)
         self._note_figures(other, path, shown)
         listed = codes & NO_BALLOTS or (codes & _OF_FIGURES and (earlier or HAND_COUNT.search(path.stem)))
         if other.inputs and other.refused and not listed:
-            yield warning("T873", shown, _UNREAD, _REMEDY)
+            yield warning("T873", shown, UNREAD, REMEDY)
         elif any(pile.read for piles in other.piles.values() for pile in piles):
             valid = [(one, other.piles[one["id"]]) for one in self.record["contests"] if _is_valid(one)]
             said = [problem for kept, piles in valid for problem in self._of_contest(kept, piles, shown)]
-            whole = any(_is_whole(self._total(kept, piles), kept) for kept, piles in valid)  # counted with its rulings
+            whole = any(is_whole(total_of(kept, piles), kept) for kept, piles in valid)  # counted with its rulings
             yield from [*said, *self._of_its_notes(other)] or (() if whole else self._of_other_rulings(other, shown))
         elif any(holds_rulings(sheet.sheet) and len(sheet.rows) > 1 for sheet in other.sheets):
             if self.away:
@@ -275,7 +202,7 @@ class _Count:
             ruled = count_election(self.election, [*self.files, str(path)], again=True)[1]
             yield from [*elects_others(self.record, ruled, shown)] or self._of_other_rulings(other, shown)
         elif other.refused:
-            yield from self._by_numbers(path, shown)
+            yield from said_in_tables(self, path, shown)
 
     def _note_figures(self, other: Counted, path: Path, shown: str) -> None:
         """Keep the sheets of a file that has votes beside the names, and no piles to compare."""
@@ -297,7 +224,7 @@ class _Count:
         known = {(one.code, str(one.found)) for one in self.counted.problems} if noted and not self.away else set()
         for one in [one for one in noted if (one.code, str(one.found)) not in known and not self.away][:1]:
             found = say("这一份没有用到，里面却有所计的那一份没有的：{found}", found=one.found)
-            yield warning("T873", one.place, found, _REMEDY)
+            yield warning("T873", one.place, found, REMEDY)
 
     def _sets_aside(self, said: Problem, other: Counted) -> bool:
         """Whether copies of counted ballots are called the void or doubtful ones (T877), and not all were ruled on."""
@@ -325,51 +252,14 @@ class _Count:
         )
 
     def _of_contest(self, kept: Record, piles: Sequence[PileCount], shown: str) -> Iterator[Problem]:
-        total = self._total(kept, piles)
-        if _is_whole(total, kept):
-            yield from self._elects(kept, total, shown)
+        total = total_of(kept, piles)
+        if is_whole(total, kept):
+            yield from self.elects(kept, total, shown)
         elif total.ballots and not self.counted.refused:
             if all(is_among(pile, self.counted.piles[kept["id"]]) for pile in piles):
-                self._parts += ((shown, pile) for pile in piles)
+                self.parts += ((shown, pile) for pile in piles)
             else:
-                yield warning("T873", shown, _OTHERS, _REMEDY)
-
-    def _by_numbers(self, path: Path, shown: str) -> Iterator[Problem]:
-        """Warn of a list of rulings, and of any other table that says what was not counted so."""
-        from tally.double_entry.entry import entry_of
-        from tally.double_entry.settled_by_hand import is_followed, is_left_blank
-        from tally.double_entry.settlement_sheet import SHEET
-        from tally.records.beside.tables import RULE, has_marks_under_names, in_a_table, of_unseen_ballots
-
-        book = open_workbook(path, shown)
-        grids = [*map(book.grid, book.sheet_names[:MOST_FILES])]
-        if any(row < grid.rows - 1 for grid in grids for row in grid.rows_with("认定为".__eq__, HEADER_WITHIN)):
-            yield from () if is_a_blank_form(path) else [warning("T511", shown, say("表头像是裁定，没有读入"), RULE)]
-            return
-        another = any(_is_another_vote(grid, self.record) for grid in [one for one in grids if one.sheet != COVER][:1])
-        if another or any(has_marks_under_names(grid, self.election) for grid in grids):
-            later = {journal.sha256(one) for one in self.election.folder.glob(f"next/*/**/*{path.suffix}")}
-            if journal.sha256(path) not in later:
-                yield warning("T873", shown, _UNREAD, _REMEDY)
-            return
-        if SHEET in book.sheet_names and not self.away and not self.counted.refused:
-            entry, double = entry_of(self.election, self.counted), self.record["entry"] == "double"
-            if is_left_blank(table := book.table(SHEET)) or is_followed(table, self.election, entry, double=double):
-                return
-        ruled = {str(ruling["ballot"]) for ruling in self.record.get("rulings", ())}
-        seen = any(pile.seen for piles in self.counted.piles.values() for pile in piles)
-        unseen = (one for grid in grids if not seen for one in of_unseen_ballots(grid, ruled))
-        noted = (one for grid in grids for one in in_a_table(grid, self.election, ruled, self._ruled))
-        yield from islice(chain(unseen, noted), 1)
-
-    def _ruled(self) -> list[AnyPile]:
-        piles = self.counted.batches if self.away else self._kept.adjudicated(self.election)
-        return [pile for some in piles.values() for pile in some]
-
-    @cached_property
-    def _kept(self) -> Counted:
-        scope = Scope.ELECTION if "contests" in self.record else Scope.PLACE
-        return read_piles(self.election, self.files, keep=True, scope=scope)
+                yield warning("T873", shown, OTHERS, REMEDY)
 
 
 def _has_votes(grid: Grid, contest: Contest) -> bool:
@@ -378,19 +268,5 @@ def _has_votes(grid: Grid, contest: Contest) -> bool:
     return any(noted_for_each(grid, contest)) or any(corrections(grid, contest))
 
 
-def _is_another_vote(grid: Grid, record: Record) -> bool:
-    """Whether a sheet has a whole pile of rows under the names of some candidates: no list of rulings has."""
-    return any(
-        grid.rows > min(TELLING, kept["ballots"]["collected"] - 1)
-        and sum(who["name"] in grid.row_texts(row) for who in kept["candidates"]) > 1
-        for kept in record.get("contests", ())
-        for row in grid.rows_with("票号".__eq__, HEADER_WITHIN)
-    )
-
-
 def _is_valid(kept: Record) -> bool:
     return bool(kept["outcome"]["status"] != "void")
-
-
-def _is_whole(total: Count, kept: Record) -> bool:
-    return bool(10 * total.ballots >= 9 * kept["ballots"]["collected"])  # a second typist may have skipped some

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 
 import pytest
@@ -104,3 +105,25 @@ def test_the_proof_keeps_two_of_a_name_apart(tmp_path: Path, tallied: bool) -> N
     assert tally("seal", cwd=tmp_path).status == 0
     rows = load_workbook(tmp_path / "out" / "proof.xlsx").worksheets[-1].values
     assert {str(cell)[-3:-1] for row in rows for cell in row if "钱夏至" in str(cell)} == {"东村", "西村"}
+
+
+@pytest.mark.parametrize("tallied", [False, True])
+@pytest.mark.parametrize(
+    ("note", "asked"),
+    [("西村", True), ("西村代表团", True), ("女", True), ("东村", False), ("男", False), ("财政所", False)],
+)
+def test_the_roster_has_him_elsewhere(tmp_path: Path, note: str, asked: bool, tallied: bool) -> None:
+    two_teams(tmp_path, ("", f"（{note}）"), tallied=tallied)
+    others = [(name, "西村代表团", "女") for name in (*NAMES, "赵立夏", "吴霜降", "许冬至", "梁寒露", "孙惊蛰")]
+    a_workbook(
+        tmp_path / "roster.xlsx", {"名册": [("姓名", "代表团", "性别"), *others, ("钱夏至", "东村代表团", "男")]}
+    )
+    assert ("名册上的这一位却是" in count(tmp_path)) == asked
+
+
+@pytest.mark.parametrize(("other", "asked"), [("陈建国", True), ("钱夏至", False)])
+def test_a_name_that_may_be_a_title(tmp_path: Path, other: str, asked: bool) -> None:
+    ballots = [*[(*"○○××", "陈科", "○")] * 7, (*"○○××", other, "○"), "○○○×", "○○×○"]
+    run = tally("count", "ballots.xlsx", cwd=a_whole_folder(tmp_path, ballots, contest='eligible = ["陈科"]'))
+    assert (run.status, f"“陈科”与另一个姓名相近：{other}" in run.err) == (0, asked)
+    assert re.search(r"陈\s*科 +7 +当选", run.out)

@@ -13,6 +13,7 @@ from tally.domain.legend import FAMILIES, WORDS, Mark, fold
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, warning
 from tally.sheets.grid import Grid
+from tally.sheets.markup.sheet_scan import FORMULA_ROWS
 
 Cells = npt.NDArray[np.bool_]
 
@@ -47,7 +48,9 @@ def doubtful_signs(
         elif approves and own in FAMILIES and all(map(len, both)):
             problems += _drawn_by_electors(grid, rows, own, drawn, *both)
         elif own == "0" != drawn != "○" and len(both[0]) and "○" in legend.approve and len(circles := cells(("○",))):
-            problems += _nought_for_a_circle(grid, int(np.count_nonzero(both[0].any(axis=0) & circles.any(axis=0))))
+            beside = int(np.count_nonzero(both[0].any(axis=0) & circles.any(axis=0)))
+            linked = not drawn and _are_formulas(grid, rows, columns, both[0])  # a link to an empty cell gives 0
+            problems += () if linked else _nought_for_a_circle(grid, beside)
         elif own == "0" != drawn != "○" and len(both[0]) and "○" in legend.approve:
             ones = cells([sign for sign, means in legend.own_signs.items() if means == "○"])
             problems += _noughts_and_crosses(
@@ -187,6 +190,13 @@ def _circles_among_words(grid: Grid, words: Cells, circles: Cells) -> list[Probl
     count = int(np.count_nonzero((drawn > 0) & (words.sum(axis=0) > drawn)))
     found = say("有{count}张票写的是“赞成”，却夹着 ○；○ 也读作赞成", count=count)
     return [warning("T874", grid.place(), found, say("对照这几张选票：○ 是弃权的，改写“弃权”"))] if count else []
+
+
+def _are_formulas(grid: Grid, rows: npt.NDArray[np.int64], columns: Sequence[int], cells: Cells) -> bool:
+    """Whether some cells all hold formulas, as far down as that is known."""
+    places = (grid.cell_of(int(rows[ballot]), columns[at]) for at, ballot in np.argwhere(cells[:, :FORMULA_ROWS]))
+    known = {place for place in places if place[0] < FORMULA_ROWS}
+    return bool(known) and known <= grid.formula_cells
 
 
 def _nought_for_a_circle(grid: Grid, ballots: int) -> list[Problem]:

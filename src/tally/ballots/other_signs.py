@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
+from itertools import product
 from json import dumps
 
 import numpy as np
@@ -22,6 +23,7 @@ from tally.domain.message import Message, say
 from tally.domain.problem import Problem, error, info, warning
 from tally.domain.regex import regex
 from tally.sheets.grid import Grid
+from tally.sheets.markup.sheet_scan import FORMULA_ROWS
 
 # What typists write for the three answers, in sets that are used together.
 _SETS: Sequence[Sequence[tuple[str, Mark]]] = (
@@ -146,7 +148,10 @@ def unread_marks(
     if "0" in texts and Mark.APPROVE not in map(typed.get, texts) and "○" in legend.meanings:
         unsure["0"] = "○"
     # What programs write for a formula that they do not reckon; among many other results it is a link to an empty cell.
-    if texts == ["0"] and len(cells) <= grid.formulas and (grid.formulas < 2 * len(cells) or not with_opposing):
+    unreckoned = (
+        texts == ["0"] and len(cells) <= grid.formulas and (grid.formulas < 2 * len(cells) or not with_opposing)
+    )
+    if unreckoned and not _were_reckoned(grid, cells):
         own = say("这些格是公式，存下的结果都是 0，多半没有算过：用表格软件打开、重新计算并保存，再计票")
         return each(cells, lambda cell: error("T339", grid.place(*cell[:2]), say("读不懂“{text}”", text="0"), own))
     own, other = _asking(texts, legend, unsure) if unsure else _typed_remedy(texts, legend), _legend_remedy(legend)
@@ -322,3 +327,11 @@ def often(marked: object) -> int:
     ballots = np.atleast_1d(np.asarray(marked))
     count = int(np.count_nonzero(ballots))
     return count if count >= 2 and 10 * count >= len(ballots) else 0
+
+
+def _were_reckoned(grid: Grid, noughts: Sequence[tuple[int, int, str]]) -> bool:
+    """Whether formulas beside those that give 0, in their rows and columns, give a sign."""
+    first = noughts[:FORMULA_ROWS]
+    rows, columns = {row for row, _, _ in first}, {column for _, column, _ in first}
+    formulas = (at for at in product(rows, columns) if grid.cell_of(*at) in grid.formula_cells)
+    return any(grid.text(*at).strip() not in ("", "0") for at in formulas)

@@ -92,11 +92,12 @@ def misspelt_candidates(canvass: Canvass) -> Iterator[Problem]:
 
 
 def surnames_alone(canvass: Canvass) -> Iterator[Problem]:
-    """Warn of a surname written in by itself, with which another name written in begins (T269)."""
+    """Warn of a surname written in by itself, or as 陈科, which may be a name or 陈科长, where another name written in
+    begins with it (T269)."""
     for result in canvass.results if canvass.election.roster is None else ():
         names = sorted(result.count.spellings.values()) if result.count else []
-        for surname in [name for name in names if len(name) == 1 and has_chinese(name)][:_TRIED]:
-            if whole := tuple(name for name in names if name != surname and name[0] == surname)[:3]:
+        for surname in [name for name in names if name[1:] in ("", "科") and has_chinese(name)][:_TRIED]:
+            if whole := tuple(name for name in names if name != surname and name[0] == surname[0])[:3]:
                 yield warning("T269", result.contest.office, _near(surname, whole), _IF_MISSPELT)
 
 

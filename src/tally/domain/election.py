@@ -198,6 +198,7 @@ class Standing:
     ethnic_group: str = ""
     born: str = ""
     status: str = ""
+    delegation: str = ""
 
     @property
     def eligible(self) -> bool:

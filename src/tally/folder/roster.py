@@ -112,7 +112,8 @@ def read_roster(
         note = Candidate(person.name, person.key, person.gender, person.ethnic_group).note
         status = person.status or book.statuses[0]
         reason = book.bars(status, person.measure)
-        standing = Standing(person.name, reason, note, person.gender, person.ethnic_group, person.born, status)
+        facts = person.gender, person.ethnic_group, person.born, status, person.delegation
+        standing = Standing(person.name, reason, note, *facts)
         standings[person.key] = (*standings.get(person.key, ()), standing)
         labels.setdefault(person.key, []).append(row["distinction"] or name.note)
         lines.append(person)

@@ -41,7 +41,7 @@ _SOUNDS = frozenset(  # with which Tibetan, Mongolian and Turkic names are usual
     "阿依古丽尔买提布热曼吾孜努娜玛扎西顿珠卓让才旺仁桑洛丹增措央拉姆巴特格日勒图斯琴木吉尼达娃朗嘎乌兰哈克艾麦吐逊苏莫"
 )
 _LONGEST_DOTTED = 16
-_NAMELESS = rf"(?:{_DOUBLE}|.)(?:{_POST}|[局总处科队工所哥姐叔姨]|某某?)|[老小]{_SURNAME}"
+_NAMELESS = rf"(?:{_DOUBLE}|.)(?:{_POST}|[局总处队工所哥姐叔姨]|某某?)|[老小]{_SURNAME}"  # 陈科 is a name
 _TWO_SHORT = f"(?!{_DOUBLE}){_SURNAME}(?!{_SURNAME}){_HAN}{{1,2}}{_SURNAME}{_HAN}{{1,2}}"
 _TWO = f"{_SURNAME}{_HAN}{{2}}{_SURNAME}{_HAN}{{2}}|{_SURNAME}{_HAN}{{1,2}}[和与及跟]{_SURNAME}{_HAN}{{1,2}}"
 

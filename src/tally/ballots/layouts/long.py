@@ -59,6 +59,7 @@ def long(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Part
     rows, remarks = above_foot(grid, rows, places["number"], [places["person"], places["sign"]])
     problems = [*remarks, *suspicious(grid, rows, columns), *unread_columns(grid, row, rows, places)]
     problems += ballots_above(grid, row, places["number"], [places["person"]])
+    problems += _pasted_aside(grid, int(rows[-1]) + 1 if len(rows) else row + 1, places, contests, setting.method)
     per_contest: dict[str, list[int]] = {}
     if "contest" in places:
         known = {code: titled(grid.texts[code], contests) for code in set(grid.codes[places["contest"], rows].tolist())}
@@ -117,6 +118,26 @@ def unread_columns(grid: Grid, row: int, rows: np.ndarray, places: Mapping[str, 
             unread.append(column)
     named = (column for column in unread if "票" in grid.text(row, column))  # any other number counts the rows
     return [*problems, *unused_columns(grid, row, unread), *rival_numbers(grid, row, places["number"], named)]
+
+
+def _pasted_aside(
+    grid: Grid, end: int, places: Mapping[str, int], contests: Sequence[Contest], method: Method
+) -> Iterator[Problem]:
+    """Refuse rows from the table's `end` on that have a number, a candidate and a sign in other columns (T334)."""
+    if end >= grid.rows:
+        return
+    number, person, sign = (places[kind] - places["person"] for kind in NEEDED)
+    named = grid.told(lambda text: any(find_person(text, keys_of(one)) is not None for one in contests))
+    signed = grid.told(lambda text: text.strip() and read_mark(text, method.legend, method.foreign_marks) is not None)
+    for column in range(-min(number, person, sign), grid.columns - max(number, person, sign)):
+        numbers, names, signs = (grid.codes[column + step, end:] for step in (number, person, sign))
+        rows = np.flatnonzero(named[names] & signed[signs] & ~grid.blank()[numbers]) + end
+        if len(rows) and column != places["person"]:
+            found = say("表的下面另有{count}行像是选票，不在表头的那几列里", count=len(rows))
+            yield error(
+                "T334", grid.place(int(rows[0]), column), found, say("是选票的，移到表头下面；不是的，移到另一张工作表")
+            )
+            return
 
 
 def _part(grid: Grid, contest: Contest, rows: np.ndarray, row: int, places: dict[str, int], method: Method) -> Part:

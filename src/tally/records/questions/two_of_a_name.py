@@ -35,6 +35,7 @@ def two_of_a_name(canvass: Canvass) -> Iterator[Problem]:
             notes = _notes(canvass.election, contest, count, who)
             if key not in (*said, *both) and (contrary := contrary_notes(notes)):
                 yield counted_as_one(contest.office, key, contrary)
+        yield from _not_as_on_the_roster(canvass.election, result, count)
         yield from _with_anothers_note(canvass.election, result, count, said)
         yield from (*_of_several(canvass.election, result, count), *_which_of_them(canvass.election, result))
         for key in sorted(count.write_ins.keys() & both):
@@ -55,6 +56,23 @@ def _notes(election: Election, contest: Contest, count: Count, who: int | str) -
         named += ((contest.members or {}).get(key, ""), before.name if before else "")
         yield from (note for its, note in count.notes if its == key)
     yield from (name.note for name in map(normalise, named) if name.key == key)
+
+
+def _not_as_on_the_roster(election: Election, result: ContestResult, count: Count) -> Iterator[Problem]:
+    """Warn of somebody elected or tied as the roster's only person of a name, though ballots put that name in another
+    delegation, or give it the other sex: electors may mean a namesake who is not on the roster."""
+    roster, winners = election.roster or {}, {*result.outcome.elected, *result.outcome.tied}
+    for key, note in sorted(one for one in count.notes if one[0] in winners and len(roster.get(one[0], ())) == 1):
+        [person] = roster[key]
+        units = {one.delegation.removesuffix("代表团") for people in roster.values() for one in people}
+        parts = {part.removesuffix("代表团") for part in note.split("，")}
+        for own, kinds in ((person.delegation.removesuffix("代表团"), units - {""}), (person.gender, {"男", "女"})):
+            if own in kinds and own not in parts and parts & kinds:
+                found = say(
+                    "另选的“{name}”旁边写着{note}，名册上的这一位却是{own}；按他计了", name=key, note=note, own=own
+                )
+                remedy = say("宣布以前核对是不是同一个人；是另一个人的，补进名册，两个人都写明“区分”，再计票")
+                yield warning("T512", result.contest.office, found, remedy, "w8")
 
 
 def _with_anothers_note(

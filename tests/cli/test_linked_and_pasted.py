@@ -7,6 +7,7 @@ from pathlib import Path
 from zipfile import ZipFile
 
 import pytest
+from openpyxl import load_workbook
 
 from building import NAMES, a_folder, a_workbook, edit_settings
 from running import tally
@@ -57,3 +58,15 @@ def test_a_row_for_each_mark_goes_on_in_other_columns(tmp_path: Path, shift: int
     a_workbook(tmp_path / "票.xlsx", {"党委委员": [("票号", "候选人", "符号"), *moved]})
     run = tally("count", "票.xlsx", "--seats", 3, cwd=tmp_path)
     assert (run.status, "另有8行像是选票" in run.err) == (refused, refused)
+
+
+@pytest.mark.parametrize(("legend", "shown", "said"), [("L3", False, True), ("L3", True, False), ("L1", False, False)])
+def test_noughts_that_are_not_shown(tmp_path: Path, legend: str, shown: bool, said: bool) -> None:
+    edit_settings(a_folder(tmp_path, extra='[input]\ntyped = { "0" = "×" }\n'), ('"L1"', f'"{legend}"'))
+    approves = "" if legend == "L3" else "○"
+    rows = [(at, *(approves if mark == "○" else 0 for mark in marks)) for at, marks in enumerate(BALLOTS, start=1)]
+    book = load_workbook(path := a_workbook(tmp_path / "ballots.xlsx", {"党委委员": [("票号", *NAMES), *rows]}))
+    book.worksheets[0].sheet_view.showZeros = shown
+    book.save(path)
+    run = tally("count", "ballots.xlsx", cwd=tmp_path)
+    assert (run.status, run.err.count("不显示零值")) == (0, said)

@@ -234,7 +234,7 @@ def _marks(
         ballots = row_of_each_ballot(grid, headings, rows)
         asked = foreign_signs(grid, rows, headings.candidates, marks, method.legend, ballots)
         asked = asked or foreign_beside_names(grid, rows, [*headings.signs.values()], method)
-        asked += seen_otherwise(grid, rows, headings.candidates, used)
+        asked += seen_otherwise(grid, rows, headings.candidates, used, method)
         asked += repeated_signs(grid, ballots, headings.candidates, used)
         return marks, folded, asked + doubtful_signs(grid, ballots, headings.candidates, used, method, seats)
     opposed, approved = (mark in meaning[used] for mark in (Mark.OPPOSE, Mark.APPROVE))

@@ -8,7 +8,8 @@ from unicodedata import normalize
 import numpy as np
 
 from tally.ballots.suspicion import Rows, each
-from tally.domain.legend import FAMILIES, fold
+from tally.domain.election import Method
+from tally.domain.legend import FAMILIES, Mark, fold, read_mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.sheets.grid import Grid
@@ -17,9 +18,12 @@ _ASTRAY = 6  # spaces: about the width of a column of marks
 _USUAL = frozenset({*"".join(FAMILIES.values()), *"☑☒✅❌—\ufe0e\ufe0f"})
 
 
-def seen_otherwise(grid: Grid, rows: Rows, columns: Sequence[int], used: Sequence[int]) -> list[Problem]:
+def seen_otherwise(
+    grid: Grid, rows: Rows, columns: Sequence[int], used: Sequence[int], method: Method
+) -> list[Problem]:
     """Warn of marks among so much white space that they may show under another name, in part or nowhere, and of rare
-    characters that may pass for another sign (T805); of two signs where the row's last cell is empty (T883).
+    characters that may pass for another sign, and of noughts that are not shown (T805); of two signs where the row's
+    last cell is empty (T883).
 
     `used` are the texts in the cells of these `rows` and `columns`.
     """
@@ -37,12 +41,21 @@ def seen_otherwise(grid: Grid, rows: Rows, columns: Sequence[int], used: Sequenc
     padded = cells([code for code in used if _is_padded(grid.texts[code])])
     problems = each(padded, lambda cell: warning("T805", grid.place(*cell), found, remedy))
     problems += each(cells([code for code in used if _is_rare(grid.texts[code])]), rare)
+    if grid.noughts_hidden and _approves("0", method) != _approves("", method):
+        hidden = say("这张表设置为不显示零值：这一格看上去是空的，存的却是 0；已按 0 计")
+        show = say("在“选项 › 高级”里勾上显示零值，再对照选票")
+        noughts = cells([code for code in used if grid.texts[code] == "0"])
+        problems += each(noughts, lambda cell: warning("T805", grid.place(*cell), hidden, show))
     last = max(columns, default=0)
     doubled = cells([code for code in used if _is_doubled(grid.texts[code])])
     slipped = [(row, column) for row, column in doubled if _ends_early(grid, row, columns, last)]
     two = say("这一格有两个符号，这张票的最后一格却空着：可能少按了一次 Tab，后面的符号都错了一列")
     again = say("对照这几张选票；录错的改正，没有错的不用改")
     return problems + each(slipped, lambda cell: warning("T883", grid.place(*cell), two, again))
+
+
+def _approves(text: str, method: Method) -> bool:
+    return read_mark(text, method.legend, method.foreign_marks) is Mark.APPROVE
 
 
 def _is_padded(text: str) -> bool:

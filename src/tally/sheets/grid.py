@@ -83,6 +83,7 @@ class Grid:
     drawn: tuple[tuple[int, int], ...] = ()  # cells whose formula takes a random number
     manual: bool = False  # whether the workbook is set to recalculate only when told to
     linked: bool = False  # whether formulas take values from another workbook
+    noughts_hidden: bool = False  # whether a cell with 0 is shown empty
     resorted: Area | None = None  # the range whose rows were sorted last
     filtered: tuple[Area, ...] = ()  # ranges under filter buttons
     formula_cells: frozenset[tuple[int, int]] = frozenset()  # in the first rows, as `cell_of` gives them
@@ -117,6 +118,7 @@ class Grid:
             drawn=tuple(scan.drawn),
             manual=scan.manual,
             linked=scan.linked,
+            noughts_hidden=scan.noughts_hidden,
             resorted=scan.resorted,
             filtered=tuple(scan.filtered),
             formula_cells=frozenset(scan.formula_cells),

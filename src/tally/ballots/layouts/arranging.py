@@ -157,6 +157,7 @@ class Matrix:
             np.array(self._codes, dtype=np.int32),
             texts,
             visible=self.source.visible,
+            noughts_hidden=self.source.noughts_hidden,
             origin=_composed(self.source, origin),
         )
 

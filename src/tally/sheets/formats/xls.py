@@ -94,7 +94,7 @@ def _sheet(sheet: Sheet, records: _Records, looks: list[Look], dresses: dict[int
     scan = Scan(rows=sheet.nrows, columns=sheet.ncols, formulas=len(formulas), conditions=conditions)
     scan.looks, scan.comments = cells_of(sheet, looks), comments_of(sheet)
     scan.colours, scan.margins = colours_of(sheet, dresses), records.margins
-    scan.shapes, rows = records.shapes, []
+    scan.shapes, scan.noughts_hidden, rows = records.shapes, not sheet.show_zero_values, []
     for row in range(sheet.nrows):
         if not sheet.row_len(row):  # one cell far below makes thousands of these
             rows.append(list[str]())

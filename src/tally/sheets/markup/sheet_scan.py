@@ -40,6 +40,7 @@ _NO_ADDRESS = regex(rb"""r=["'](?!(?:[A-Z]{1,3})?[0-9]{1,7}["'])(?<=\sr=.)""")
 LEAST_HEIGHT = 4  # points
 _FLAT = regex(rb"""ht=(?<=\sht=)["'][0-%d](?:\.[0-9]*)?["']""" % (LEAST_HEIGHT - 1))
 _HIDDEN = regex(rb"""\b(?:hidden=["'](?:1|true)["']|width=["']0(?:\.[0-4][0-9]*)?["']|%b)""" % _FLAT.pattern)
+_NO_NOUGHTS = regex(rb"""showZeros=["'](?:0|false)["']""")
 _ERROR = regex(rb"""\bt=["']e["']""")
 _TEXT = regex(rb"""\bt=["']str["']""")
 _RANDOM = regex(rb"RAND(?:BETWEEN|ARRAY)?\(")
@@ -73,7 +74,8 @@ class Scan:
     `formula_cells` are those of any format in the first `FORMULA_ROWS`;
     `drawn` are cells whose formula takes a random number; `manual` is whether formulas wait to be recalculated,
     `linked` whether some take their values from another workbook; `resorted` is the range that was sorted last,
-    `filtered` those under filter buttons, which sort them and nothing else."""
+    `filtered` those under filter buttons, which sort them and nothing else; `noughts_hidden` is whether it is set
+    to show a cell with 0 as empty."""
 
     flaws: dict[tuple[int, int], Flaw] = field(default_factory=dict)
     looks: Cells = field(default_factory=dict)
@@ -96,6 +98,7 @@ class Scan:
     odd: bool = False
     manual: bool = False
     linked: bool = False
+    noughts_hidden: bool = False
     resorted: Area | None = None
     filtered: list[Area] = field(default_factory=list)
 
@@ -117,6 +120,7 @@ def scan_sheet(stream: IO[bytes], looks: Looks | None = None, passed: Passed | N
         if prefix is None:
             prefix = _prefix(chunk)
             _columns(chunk, prefix, scan)
+            scan.noughts_hidden = _holds(chunk, b"Z", b"showZeros") and _NO_NOUGHTS.search(chunk) is not None
             look_scan = LookScan(looks or Looks(), prefix)
         scan.odd = scan.odd or _odd(chunk, prefix)
         values = _values(chunk, prefix)

@@ -58,6 +58,8 @@ def test_what_a_list_says_about_itself_is_nobody(row: tuple[str, ...]) -> None:
         "待定",
         "另选他人",
         "候补",
+        "符号",
+        "画票栏",
         "（空缺）",
         "×××",
         "张××",

@@ -9,7 +9,7 @@ from tally.domain.regex import regex
 from tally.names.normalise import has_chinese, normalise, without_note
 
 _PLACEHOLDER = regex(
-    r"(另选他?人|候选人)?姓名|另选他?人\d*|候补|备选|其他|"
+    r"(另选他?人|候选人)?姓名|另选他?人\d*|候补|备选|其他|(画票)?符号栏?|画票栏|"
     r"没有|[否空有是]|[不未无]另?选(他?人)?|跳过|"
     r"待定|另定|未定|暂定|空缺|暂缺|缺|暂无|无人?|未[填写选]|空白|已核对|略|同上|\W+|.{0,2}(×+|[xX]{2,}|某某|[*＊_]+)"
 )

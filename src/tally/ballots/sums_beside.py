@@ -120,7 +120,7 @@ def _beside(
         told = (said >= 0) & ~(void & (said == 0))
         opposed, abstained = (np.count_nonzero(batch.marks == mark, axis=0) for mark in (Mark.OPPOSE, Mark.ABSTAIN))
         made = [chosen, chosen + written, chosen + opposed, chosen + written + opposed]
-        made += () if _CHOSEN.match(heading) else (opposed, abstained)
+        made += () if _CHOSEN.match(heading) else (opposed, abstained, chosen + opposed + abstained)
         if all((told & (said != sums)).any() for sums in made):
             usual = np.count_nonzero(_in_usual_signs(grid, headings, batch) == Mark.APPROVE, axis=0)
             approved = [name.ballot for name in batch.write_ins if name.choice is Choice.APPROVED]

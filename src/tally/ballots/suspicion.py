@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Collection, Sequence
 from dataclasses import replace
 from typing import TypeVar
@@ -115,9 +116,15 @@ def _is_under_numbers(grid: Grid, row: int, column: int) -> bool:
     return headed and not grid.text(row + 1, column) and (further < first or further == 1)
 
 
+def _is_a_spare_box(grid: Grid, column: int, first_row: int) -> bool:
+    """Whether a column is a further one for names written in, and empty: people hide those to see 备注."""
+    heading = grid.text(max(first_row - 1, 0), column)
+    return bool(re.match(r"另选他人([2-9]|1\d)", heading)) and bool(grid.blank()[grid.codes[column, first_row:]].all())
+
+
 def _hidden(grid: Grid, rows: set[int], columns: set[int], first_row: int) -> list[Problem]:
     hidden = sorted(grid.hidden_rows & rows)
-    covered = sorted(grid.hidden_columns & columns)
+    covered = [at for at in sorted(grid.hidden_columns & columns) if not _is_a_spare_box(grid, at, first_row)]
     problems = []
     if hidden:
         problems.append(

@@ -50,6 +50,7 @@ from tally.domain.count import AnyPile, Tallied
 from tally.domain.election import Election
 from tally.domain.frozen import frozen
 from tally.domain.problem import Problem, Severity
+from tally.names.unlike_names import is_like_a_name
 from tally.sheets.grid import Grid
 
 
@@ -143,6 +144,7 @@ def _words(sheet: ReadSheet, piles: Sequence[Pile]) -> Iterable[Problem]:
     held = (part.contest for part in sheet.parts if by_votes_alone(part.contest, election))
     elected = (f"{who.name}{ELECTED}" for contest in held for who in contest.candidates)
     known = [] if sheet.exported else [*own_names(election), *sheet.quoted, *elected]
+    known += filter(is_like_a_name, sheet.written_in) if known else ()  # a long one is no remark: it got its votes
     closely = bool(known) and not sheet.skip
     apart = set_apart(grid, sheet.parts, piles, election) if closely else {}
     unclear, notes = bracketed(grid, piles, tables, election.contests, sheet.written_in)

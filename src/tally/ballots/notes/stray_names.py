@@ -34,7 +34,7 @@ from tally.sheets.grid import Grid
 _WORDS = 5_000
 _OTHER_LABEL = regex("(另提|其[他它]|票外)人选|自选人|非候选人|候选人以外")  # only beside votes do these mean the same
 _NO_VOTES = regex(r"^(代表)?[人张]数|[发领收][出回取]|[应实]到|^代表团|[发监计唱]票[人员]|^20\d\d$")
-_A_FEW = 3  # names
+_A_FEW, _A_HALL = 3, 30  # names
 
 
 def stray_names(
@@ -54,7 +54,8 @@ def stray_names(
     written = cache(lambda: {key for pile in piles for key in keys_written(pile) if not here})
     standing = [{who.key for who in contest.candidates} for contest in contests]
     printed = set[str]().union(*standing)
-    foreign = _of_another_ballot(grid, standing) if here or "另选" in grid.sheet or announces(grid) else set()
+    of_write_ins = bool(here) or "另选" in grid.sheet or announces(grid)
+    foreign = _of_another_ballot(grid, standing) if of_write_ins else set()
     known = set.intersection(*standing) if here else printed - foreign
 
     def is_somebody(text: str) -> bool:
@@ -64,6 +65,8 @@ def stray_names(
 
     names = grid.told(lambda text: 1 < len(text) <= LONGEST_TOLD and text not in known and is_somebody(text))
     cells = np.argwhere(names[grid.codes])[:MOST_NAMES].tolist() if names.any() else ()
+    if len({grid.text(row, column) for column, row in cells}) >= _A_HALL and not of_write_ins:
+        cells = ()  # all who came, with their days or their allowances
     below = min(grid.rows_with(lambda text: "另选" in text, grid.rows) if here else (), default=grid.rows)
     listed = cache(lambda: _columns_of(grid, printed))
     unread = UnreadVotes(grid, here)

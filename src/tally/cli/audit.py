@@ -69,6 +69,7 @@ def command(
     from tally.domain.problem import error, refuse
     from tally.records.afterwards.after_the_count import replaced_since
     from tally.records.as_recorded import as_recorded
+    from tally.records.beside.left_open import note_sample
     from tally.records.late_inputs import came_since
     from tally.records.sampling.audit import compare, plans
     from tally.records.sealed.later_votes import read_handed_on
@@ -97,7 +98,10 @@ def command(
             console.show_json(_findings_json(findings))
         else:
             console.show(_findings(findings, whole, limit, console))
-        if whole or not findings or any(finding.risk > limit for finding in findings):
+        short = [finding for finding in findings if finding.risk > limit]
+        if findings:
+            note_sample(path.parent, content, sum(len(one.differing) for one in short or findings), enough=not short)
+        if whole or not findings or short:
             raise typer.Exit(1)
         return
     changes = distances(canvass(read, again.piles), piles, content)

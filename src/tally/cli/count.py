@@ -176,8 +176,10 @@ def command(
         with bar(console) as watch:
             canvass, record = count_election(read, paths, second or [], engine=engine, watch=watch)
     except Problems as refused:
-        # Its files have not changed, and a refusal leaves no trace: no later command could tell.
         if any(one.code == "T357" for one in refused.problems) and (folder / FILE).exists():
+            from tally.records.beside.left_open import note_second
+
+            note_second(folder, read, paths)  # its files have not changed, so nothing else could tell whoever prints
             console.note(say("两份录入不同。此前计出的结果还在，核定以前不要打印、宣布它。"))
         raise
     leave(console, canvass, record, folder, paths)

@@ -7,6 +7,7 @@ from contextlib import suppress
 from pathlib import Path
 
 from tally.ballots.ballot_numbers import number_key
+from tally.counting.patterns import KEPT
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import FEW, Problem, Problems, warning
@@ -15,12 +16,14 @@ from tally.double_entry.entry import Entry, compared_columns, read_entry
 from tally.records import journal
 from tally.records.originals import laid_out
 from tally.records.store import FILE, as_typed
+from tally.records.typed_over import left_from_before
 from tally.records.typed_since import moved_rulings
 
 
 def undone(older: Record, record: Record, out: Path, election: Election) -> Iterator[Problem]:
     """Compare a record with the `older` one that still stands in `out`. Warn where others are elected for want of
-    something that one was given (T873), and of rulings whose ballot has another number now (T511)."""
+    something that one was given (T873), and of rulings whose ballot has another number now (T511), and of
+    rows that were not typed over with the rest (T877)."""
     files, now = _ballots(older), _ballots(record)
     others = not files.keys() <= now.keys()
     for old, new in zip(older["contests"], record["contests"], strict=False):
@@ -43,9 +46,14 @@ def undone(older: Record, record: Record, out: Path, election: Election) -> Iter
                 "{office}的当选人与上一次计票不同；那一次给出的是：{given}", office=new["office"], given=tuple(given)
             )
             yield warning("T873", FILE, found, say("核对哪一次给出的是对的；是上一次的，照那样重新计票"))
-    if files != now and any(one in record["rulings"] for one in older.get("rulings", ())):
+    ruled = any(one in record["rulings"] for one in older.get("rulings", ()))
+    by_hand = all(one["ballots"]["collected"] <= KEPT for one in (*older["contests"], *record["contests"]))
+    if files != now and (ruled or by_hand):
         with suppress(Problems), laid_out(older, out) as root:
-            yield from _renumbered(older, root, record, election) if root else ()
+            if root:
+                entries = _entry(election, older, root), _entry(election, record, election.folder)
+                yield from _renumbered(older, record, election, entries) if ruled else ()
+                yield from left_from_before(election, *entries) if by_hand else ()
 
 
 def _ballots(record: Record) -> dict[str, str]:
@@ -74,9 +82,8 @@ def _as_before(last: Mapping[str, str], now: Mapping[str, str], out: Path) -> It
         yield from (path for path in last if last[path] != now[path] and (path, now[path]) in read)
 
 
-def _renumbered(older: Record, root: Path, record: Record, election: Election) -> Iterator[Problem]:
+def _renumbered(older: Record, record: Record, election: Election, entries: tuple[Entry, Entry]) -> Iterator[Problem]:
     """Warn where the marks that were ruled on have left their 票号 and turned up under another."""
-    entries = _entry(election, older, root), _entry(election, record, election.folder)
     for contest in election.contests:
         columns = compared_columns(contest, *entries)
         old, new = ({one.key: one.content for one in entry.ballots(contest, columns)} for entry in entries)

@@ -58,7 +58,12 @@ def superseded(
     with suppress(Problems, OSError, KeyError, AttributeError, TypeError):  # no journal, or not as it was written
         lines = journal.read(folder / "out")
         problems = [one for one in problems if not _is_its_original(one, lines, files, folder)]
-        problems += () if record["entry"] == "double" else _unsettled(lines, files, folder)
+        if any(line["act"] == "checked" for line in lines):
+            from tally.records.beside.left_open import failed_sample, left_open
+
+            problems += failed_sample(lines, record)
+            if record["entry"] != "double":
+                problems += [*_unsettled(lines, files, folder)] or left_open(lines, record, folder, election)
         problems += (changed := [*_changed_sources(lines, files, folder)])
         named += (str(one.found.values["other"]) for one in changed if "other" in one.found.values)
         problems += () if changed else _settled_anew(lines, files, folder)

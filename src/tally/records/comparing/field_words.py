@@ -197,6 +197,8 @@ VALUES: Mapping[str, Message] = {
     "issued": say("照发出的张数"),
     "rules": say("规则"),
     "entries": say("两份录入"),
+    "second entry": say("第二份录入"),
+    "sample": say("抽到的票"),
     "official": say("正式选举"),
     "rehearsal": say("演练"),
     **WHY_VOID,

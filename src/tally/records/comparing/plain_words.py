@@ -129,6 +129,7 @@ _DETAILS: Mapping[str, Message] = {
     "entries": say("两份录入"),
     "differences": say("不同之处"),
     "settled": say("已核定"),
+    "enough": say("够了"),
     "settings": say("设置"),
     "adopted": say("表决"),
     "formats": say("格式"),

@@ -1,0 +1,100 @@
+"""A check finds the entry wrong and nobody follows it up; a dry run's rows stay: whoever goes on is told."""
+
+from __future__ import annotations
+
+import random
+from collections.abc import Sequence
+from pathlib import Path
+
+import pytest
+from openpyxl import load_workbook
+
+from building import a_folder, a_workbook
+from running import tally
+
+PEOPLE = ("孙惊蛰", "周谷雨", "王小满", "何秋分", "陈大雪")
+SEED = "31415926535"
+FOR_HE, FOR_CHEN = "○○○○×", "○○○×○"
+
+
+def box(he: int, chen: int, seed: int = 1) -> list[str]:
+    ballots = [*[FOR_HE] * he, *[FOR_CHEN] * chen, *["○○×○○", "○×○○○", "×○○○○"] * 34][:100]
+    return random.Random(seed).sample(ballots, 100)
+
+
+def exchanged(ballots: Sequence[str], most: int = 100) -> list[str]:
+    """Give 陈大雪 the first ballots for 何秋分."""
+    wrong = [at for at, marks in enumerate(ballots) if marks == FOR_HE][:most]
+    return [FOR_CHEN if at in wrong else marks for at, marks in enumerate(ballots)]
+
+
+def type_in(path: Path, ballots: Sequence[str]) -> Path:
+    path.parent.mkdir(exist_ok=True)
+    return a_workbook(path, {"党委委员": [("票号", *PEOPLE), *((at, *marks) for at, marks in enumerate(ballots, 1))]})
+
+
+@pytest.fixture
+def town(tmp_path: Path) -> Path:
+    return a_folder(tmp_path / "镇", names=PEOPLE, seats=4, present=100, contest="issued = 100\ncollected = 100")
+
+
+def count(town: Path, ballots: Sequence[str]) -> str:
+    type_in(town / "ballots.xlsx", ballots)
+    run = tally("count", "ballots.xlsx", cwd=town)
+    assert run.status == 0, run.err
+    return run.err
+
+
+def audit(town: Path, papers: Sequence[str]) -> int:
+    book = load_workbook(sample := town / "out" / "audit-sample.xlsx")
+    for number, *cells in book["党委委员"].iter_rows(min_row=3):
+        for cell, mark in zip(cells, papers[int(str(number.value)) - 1], strict=False):
+            cell.value = mark
+    book.save(sample)
+    return tally("audit", "--seed", SEED, "--check", sample, cwd=town).status
+
+
+def test_a_sample_that_did_not_pass(town: Path) -> None:
+    typed = exchanged(papers := box(80, 5))
+    count(town, typed)
+    assert tally("audit", "--seed", SEED, cwd=town).status == 0
+    assert audit(town, papers) == 1
+    for command in (("report", "--format", "txt"), ("verify",), ("count", "ballots.xlsx")):
+        assert "抽样核对时有" in tally(*command, cwd=town).err
+    assert audit(town, typed) == 0  # it was the sample that was mistyped
+    assert "T648" not in tally("verify", cwd=town).err
+    assert audit(town, papers) == 1
+    assert "T648" not in count(town, papers)
+    assert tally("journal", "--check", cwd=town).status == 0
+
+
+def test_a_second_entry_on_a_stick_was_refused(town: Path) -> None:
+    stick = type_in(town.parent / "U盘" / "乙.xlsx", papers := box(44, 40))
+    count(town, exchanged(papers, 4))
+    record = (town / "out" / "result.json").read_bytes()
+    assert tally("count", "ballots.xlsx", "--second", stick, cwd=town).status == 1
+    assert (town / "out" / "result.json").read_bytes() == record
+    assert "与 --second 给的第二份录入不同" in tally("report", "--format", "txt", cwd=town).err
+    assert "T873" not in count(town, papers)
+
+
+@pytest.mark.parametrize(("left", "said"), [(3, True), (0, False)])
+def test_some_differences_are_corrected(town: Path, left: int, said: bool) -> None:
+    stick = type_in(town.parent / "U盘" / "乙.xlsx", papers := box(44, 40))
+    type_in(town / "ballots.xlsx", exchanged(papers, 4))
+    assert tally("reconcile", "ballots.xlsx", stick, cwd=town).status == 1
+    stick.unlink()
+    assert ("改过以后没有再核对" in count(town, exchanged(papers, left))) == said
+
+
+def test_the_last_rows_of_a_dry_run(town: Path) -> None:
+    count(town, dry := box(20, 30, seed=2))
+    assert "行与上一次计票的一行行相同" in count(town, box(44, 40)[:75] + dry[75:])
+
+
+@pytest.mark.parametrize("way", ["all anew", "a few cells", "a third of the rows", "one row moved"])
+def test_other_ways_to_count_again(town: Path, way: str) -> None:
+    count(town, first := box(20, 30, seed=2))
+    other = box(44, 40)
+    ways = {"all anew": other, "a few cells": exchanged(first, 4), "a third of the rows": other[:34] + first[34:]}
+    assert "T877" not in count(town, ways.get(way, [*first[:20], *first[21:], first[20]]))

@@ -98,3 +98,25 @@ def test_other_ways_to_count_again(town: Path, way: str) -> None:
     other = box(44, 40)
     ways = {"all anew": other, "a few cells": exchanged(first, 4), "a third of the rows": other[:34] + first[34:]}
     assert "T877" not in count(town, ways.get(way, [*first[:20], *first[21:], first[20]]))
+
+
+@pytest.mark.parametrize("signs", [str.maketrans("○×", "10"), str.maketrans("○×", "○k")], ids=["1 and 0", "unknown"])
+@pytest.mark.parametrize("beside", ["更正.txt", "乙/小王.xlsx", ""])
+def test_what_stays_behind_a_workbook_that_cannot_be_counted_yet(
+    tmp_path: Path, signs: dict[int, int], beside: str
+) -> None:
+    papers = box(44, 40)
+    type_in(tmp_path / "ballots.xlsx", [marks.translate(signs) for marks in exchanged(papers, 4)])
+    if beside.endswith(".txt"):
+        (tmp_path / beside).write_text("68、71号何秋分、陈大雪录反了", encoding="utf-8")
+    elif beside:
+        type_in(tmp_path / beside, papers)
+    run = tally("init", "会", "--from", "ballots.xlsx", "--seats", 4, cwd=tmp_path)
+    assert (run.status, run.err.count("没有复制到选举目录")) == (0, bool(beside)), run.err
+    assert "typed = {" not in (tmp_path / "会" / "election.toml").read_text(encoding="utf-8").replace("# typed = {", "")
+
+
+def test_a_write_ins_own_column_in_ones_and_noughts(tmp_path: Path) -> None:
+    ballots = random.Random(1).sample([*["11110"] * 96, *["11101"] * 4], 100)
+    type_in(tmp_path / "ballots.xlsx", ballots)
+    assert "陈大雪排在最后，只得4票" in tally("init", "会", "--from", "ballots.xlsx", "--seats", 4, cwd=tmp_path).err

@@ -8,16 +8,26 @@ from dataclasses import replace
 from datetime import date
 from pathlib import Path
 
+from tally.ballots.rulings.rulings_file import SHEETS
 from tally.cli.ballots_alone import BallotsAlone
+from tally.counting.canvass import Canvass
 from tally.counting.trial import trial_election
 from tally.documents.folders.scaffold import NewElection
+from tally.domain.election import Election
 from tally.domain.message import say
-from tally.domain.problem import Problem, Problems
+from tally.domain.problem import Problem, Problems, warning
+from tally.domain.recorded import Record
 from tally.records.afterwards.second_thoughts import not_counted
 from tally.records.beside.notes import hand_counts_left_behind, notes_left_behind, teams_left_behind
-from tally.records.beside.unused_ballots import MOST_BALLOTS
+from tally.records.beside.recorded_count import MOST_FILES, UNREAD
+from tally.records.beside.tables import has_marks_under_names
+from tally.records.beside.unused_ballots import MOST_BALLOTS, MOST_BESIDE
+from tally.records.beside.workbooks import MOST_BYTES, too_wide
 from tally.records.count_election import count_election
+from tally.records.lying_about import put_by_people, rooms, unread_texts
 from tally.records.questions.not_on_the_ballot import added_last, empty_columns, hardly_chosen, not_printed
+from tally.records.vote_chain import seen_from
+from tally.sheets.workbook import open_workbook
 
 _TAKE_IT_ALONG = say("是这次选举的，放进选举目录，计票时就会核对；用不着的，不用管")
 
@@ -48,13 +58,17 @@ def _as_a_trial_would(found: BallotsAlone, new: NewElection, known: Sequence[Pat
     )
     trial = replace(trial, attendance=replace(trial.attendance, entitled=new.entitled))
     told = {path.resolve() for path in known}
-    with suppress(Problems):  # the count in the folder will refuse the same
-        canvass, record = count_election(trial, [str(file) for file in found.files])
-        for one in not_counted(trial, record, said=canvass.remarks):
-            if _file(one).is_file() and _file(one).resolve() not in told:
-                behind = say("{found}；这个文件没有复制到选举目录", found=one.found)
-                yield replace(one, found=behind, remedy=_TAKE_IT_ALONG if one.code == "T873" else one.remedy)
-        asked = {one.found.values.get("name") for one in found.doubts if one.code == "T281"}
+    counted = _counted_somehow(trial, [str(file) for file in found.files])
+    if counted is None:  # the count in the folder will refuse the same, and by then these files are out of its sight
+        beside = _not_compared(trial)
+    else:
+        beside = iter(not_counted(counted[0].election, counted[1], said=counted[0].remarks))
+    for one in beside:
+        if _file(one).is_file() and _file(one).resolve() not in told:
+            behind = say("{found}；这个文件没有复制到选举目录", found=one.found)
+            yield replace(one, found=behind, remedy=_TAKE_IT_ALONG if one.code == "T873" else one.remedy)
+    if counted is not None:
+        canvass, asked = counted[0], {one.found.values.get("name") for one in found.doubts if one.code == "T281"}
         people = (
             *not_printed(canvass),
             *empty_columns(canvass),
@@ -63,6 +77,29 @@ def _as_a_trial_would(found: BallotsAlone, new: NewElection, known: Sequence[Pat
         )
         yield from {name: one for one in people if (name := one.found.values["name"]) not in asked}.values()
         yield from (one for one in canvass.remarks if one.code == "T878")
+
+
+def _counted_somehow(trial: Election, files: Sequence[str]) -> tuple[Canvass, Record] | None:
+    """Count as people have said, else as most mean 1 and 0. That serves for questions alone: no figure is kept."""
+    legend = trial.method.legend
+    usual = replace(legend, typed=(("0", legend.oppose[0]), ("1", legend.approve[0])))
+    for signs in (legend,) if legend.typed else (legend, usual):
+        with suppress(Problems):
+            return count_election(replace(trial, method=replace(trial.method, legend=signs)), files)
+    return None
+
+
+def _not_compared(trial: Election) -> Iterator[Problem]:
+    """Yield the notes and the other entries that lie about, where there is no count to hold them against."""
+    yield from (one for one in unread_texts(trial, (), list) if one.code == "T889")
+    books = sorted(put_by_people(trial.folder, rooms(trial.folder), SHEETS))[:MOST_BESIDE]
+    small = [path for path in books if path.stat().st_size <= MOST_BYTES]
+    wide = too_wide(small)
+    for path in (path for path in small if path not in wide):
+        with suppress(Problems, OSError):
+            book = open_workbook(path, shown := seen_from(path, trial.folder))
+            if any(has_marks_under_names(book.grid(sheet), trial) for sheet in book.sheet_names[:MOST_FILES]):
+                yield warning("T873", shown, UNREAD, _TAKE_IT_ALONG)
 
 
 def _file(problem: Problem) -> Path:

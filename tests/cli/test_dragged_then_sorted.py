@@ -68,3 +68,22 @@ def test_pairs_elsewhere_do_not_hide_it(tmp_path: Path) -> None:
 def test_honest_sheets_hear_of_no_stretch(way: Callable[[Rows], Rows], tmp_path: Path) -> None:
     run = counted(tmp_path, way(typed()))
     assert (run.status, "T88" in run.err, "抽几张原票看看" in run.out) == (0, False, False)
+
+
+def test_one_large_heap_is_no_drag(tmp_path: Path) -> None:
+    rows = [(*row, 1) for row in typed(dragged=17)]
+    rows[70:87] = [(*rows[70][:-1], 17)]
+    assert "T888" not in counted(tmp_path, rows).err
+
+
+def varied(seed: int) -> list[str]:
+    """Return ballots of which each leaves out one person, by a × or now and then by no sign."""
+    chance = random.Random(seed)
+    out = chance.choices(range(5), (1, 1, 1, 6, 6), k=100)
+    return ["".join(chance.choice("××× ") if who == one else "○" for who in range(5)) for one in out]
+
+
+@pytest.mark.parametrize("seed", [24, 94, 196, 255])  # of 400, those in which sorting makes a stretch come again
+def test_sorting_pastes_nothing(tmp_path: Path, seed: int) -> None:
+    rows: Rows = [(number, *map(str.strip, marks)) for number, marks in enumerate(varied(seed), start=1)]
+    assert "一张张相同" not in counted(tmp_path, sorted(rows, key=lambda row: str(row[-1]))).out

@@ -70,3 +70,16 @@ def test_noughts_that_are_not_shown(tmp_path: Path, legend: str, shown: bool, sa
     book.save(path)
     run = tally("count", "ballots.xlsx", cwd=tmp_path)
     assert (run.status, run.err.count("不显示零值")) == (0, said)
+
+
+def test_ranks_and_votes_below_and_aside_are_no_ballots(tmp_path: Path) -> None:
+    rows = [(at, name, mark) for at, marks in enumerate(BALLOTS, 1) for name, mark in zip(NAMES, marks, strict=True)]
+    votes = [
+        ("", "", "", "", at, name, f"{got}票")
+        for at, (name, got) in enumerate(zip(NAMES, (9, 9, 7, 5), strict=True), 1)
+    ]
+    a_workbook(
+        tmp_path / "票.xlsx",
+        {"党委委员": [("票号", "候选人", "符号"), *(row for row in rows if row[2] != "_"), *votes]},
+    )
+    assert "行像是选票" not in tally("count", "票.xlsx", "--seats", 3, cwd=tmp_path).err

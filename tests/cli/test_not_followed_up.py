@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import random
 from collections.abc import Sequence
 from pathlib import Path
@@ -11,6 +12,7 @@ from openpyxl import load_workbook
 
 from building import a_folder, a_workbook
 from running import tally
+from tally.records.beside.left_open import note_sample
 
 PEOPLE = ("孙惊蛰", "周谷雨", "王小满", "何秋分", "陈大雪")
 SEED = "31415926535"
@@ -45,8 +47,8 @@ def count(town: Path, ballots: Sequence[str]) -> str:
     return run.err
 
 
-def audit(town: Path, papers: Sequence[str]) -> int:
-    book = load_workbook(sample := town / "out" / "audit-sample.xlsx")
+def audit(town: Path, papers: Sequence[str], at: Path | None = None) -> int:
+    book = load_workbook(sample := at or town / "out" / "audit-sample.xlsx")
     for number, *cells in book["党委委员"].iter_rows(min_row=3):
         for cell, mark in zip(cells, papers[int(str(number.value)) - 1], strict=False):
             cell.value = mark
@@ -120,3 +122,19 @@ def test_a_write_ins_own_column_in_ones_and_noughts(tmp_path: Path) -> None:
     ballots = random.Random(1).sample([*["11110"] * 96, *["11101"] * 4], 100)
     type_in(tmp_path / "ballots.xlsx", ballots)
     assert "陈大雪排在最后，只得4票" in tally("init", "会", "--from", "ballots.xlsx", "--seats", 4, cwd=tmp_path).err
+
+
+def test_a_sample_that_passed_despite_a_difference(town: Path) -> None:
+    count(town, box(44, 40))
+    record = json.loads((town / "out" / "result.json").read_bytes())
+    note_sample(town / "out", record, 1, enough=True)
+    assert "T648" not in tally("verify", cwd=town).err
+
+
+def test_a_readers_sample_leaves_a_sealed_folder_as_it_is(town: Path) -> None:
+    count(town, papers := box(80, 5))
+    assert [tally(command, cwd=town).status for command in ("report", "seal")] == [0, 0]
+    kept = (town / "out" / "journal.jsonl").read_bytes()
+    assert tally("audit", "--seed", SEED, cwd=town).status == 0
+    assert audit(town, exchanged(papers), town / "audit-sample.xlsx") == 1
+    assert (town / "out" / "journal.jsonl").read_bytes() == kept

@@ -38,7 +38,7 @@ def command(
     from tally.folder.election import read_election
     from tally.folder.location import find_election
     from tally.records import compared_files, journal
-    from tally.records.beside.superseded import note_made
+    from tally.records.beside.made_from import note_made
     from tally.sheets.parquet import COLUMNAR, ColumnFile
     from tally.sheets.paths import SheetPath
 

@@ -79,7 +79,7 @@ def command(
     from tally.desk.starter import write_starter
     from tally.documents.folders.scaffold import scaffold, write_scaffold
     from tally.domain.bodies import BODIES
-    from tally.records.beside.superseded import note_made
+    from tally.records.beside.made_from import note_made
 
     check_legend(legend)
     pairs = ",".join(typed or ())

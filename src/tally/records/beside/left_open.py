@@ -5,7 +5,7 @@ Whoever prints may not have seen them, and the file that differed may have left 
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterator, Sequence
+from collections.abc import Container, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path, PurePosixPath
@@ -17,6 +17,7 @@ from tally.domain.problem import Problem, Problems, warning
 from tally.domain.recorded import Record
 from tally.records import compared_files, journal
 from tally.records.atomic import SEAL
+from tally.records.beside.made_from import only_saved
 from tally.records.beside.unused_ballots import MOST_BALLOTS, as_counted, other_ballots
 from tally.records.store import leads_out
 from tally.sheets.paths import SheetPath, recorded_path
@@ -48,6 +49,9 @@ def left_open(
 ) -> Iterator[Problem]:
     """Warn of a second entry that still stands against a record counted from one alone (T873)."""
     files = {file["path"]: file["sha256"] for file in record["inputs"] if file["role"] == "ballots"}
+    if unsettled := [*_unsettled(lines, files, folder)]:
+        yield from unsettled
+        return
     for line in _of_kind(lines, SECOND)[-1:]:
         if line["inputs"] and {*line["inputs"].values()} <= {*files.values()}:
             found = say("这一份与 --second 给的第二份录入不同，此后没有改过")
@@ -71,6 +75,20 @@ def failed_sample(lines: Sequence[journal.Line], record: Record) -> Iterator[Pro
 
 def _of_kind(lines: Sequence[journal.Line], what: str) -> list[journal.Line]:
     return [line for line in lines if line["details"].get("what") == what]
+
+
+def _unsettled(lines: Sequence[journal.Line], files: Mapping[str, str], folder: Path) -> Iterator[Problem]:
+    """Warn where an entry is counted alone just as it was when it last differed from the other one."""
+    differences: dict[str, object] = {}
+    compared: dict[str, str] = {}
+    for line in _of_kind(lines, "entries"):
+        differences |= dict.fromkeys(line["inputs"].values(), line["details"]["differences"])
+        compared |= line["inputs"]
+    for path, digest in files.items():
+        then = digest if digest in differences else compared.get(path, "")
+        if differences.get(then) and (then == digest or only_saved(folder, path, then)):
+            found = say("这一份核对时与另一份录入不同，此后没有改过")
+            yield warning("T873", path, found, say("核定过的，改用核定后的录入表计票"))
 
 
 def _as_compared(

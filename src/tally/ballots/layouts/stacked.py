@@ -14,8 +14,9 @@ from tally.ballots.layouts.lists.names import names
 from tally.ballots.layouts.long import long
 from tally.ballots.layouts.office_titles import titled
 from tally.ballots.layouts.side_by_side import against_their_offices, side_by_side
-from tally.ballots.layouts.table import matrix, transposed
+from tally.ballots.layouts.table import matrix
 from tally.ballots.layouts.three_columns import three_columns
+from tally.ballots.layouts.transposed import transposed
 from tally.domain.election import Contest
 from tally.sheets.grid import Grid
 

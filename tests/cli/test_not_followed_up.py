@@ -138,3 +138,37 @@ def test_a_readers_sample_leaves_a_sealed_folder_as_it_is(town: Path) -> None:
     assert tally("audit", "--seed", SEED, cwd=town).status == 0
     assert audit(town, exchanged(papers), town / "audit-sample.xlsx") == 1
     assert (town / "out" / "journal.jsonl").read_bytes() == kept
+
+
+@pytest.mark.parametrize(("unread", "said"), [(1, True), (5, True), (6, False)])
+def test_a_write_ins_own_column_beside_cells_that_nobody_can_read(tmp_path: Path, unread: int, said: bool) -> None:
+    ballots = [*["k○○○×"] * unread, *random.Random(1).sample([*["○○○○×"] * 96, *["○○○×○"] * 4], 100)]
+    type_in(tmp_path / "ballots.xlsx", ballots)
+    run = tally("init", "会", "--from", "ballots.xlsx", "--seats", 4, cwd=tmp_path)
+    assert (run.status, "陈大雪排在最后，只得4票" in run.err) == (0, said)
+
+
+@pytest.mark.parametrize(("mended", "said"), [(1, ""), (4, "结果变了：陈大雪现在当选、何秋分不再当选")])
+def test_a_recount_says_who_is_elected_in_place_of_whom(town: Path, mended: int, said: str) -> None:
+    count(town, papers := box(44, 40))
+    told = count(town, exchanged(papers, mended))
+    assert (said in told, "T691" in told) == (True, bool(said))
+
+
+@pytest.mark.parametrize(("mended", "said"), [(1, False), (4, True)])
+def test_a_recount_that_is_written_elsewhere(town: Path, mended: int, said: bool) -> None:
+    count(town, papers := box(44, 40))
+    type_in(town / "ballots.xlsx", exchanged(papers, mended))
+    run = tally("count", "ballots.xlsx", "--out", town.parent / "U盘", cwd=town)
+    assert (run.status, "还是上一次的结果，党委委员的当选人与这一次不同：何秋分、陈大雪" in run.err) == (0, said)
+
+
+def test_a_name_spelt_rightly_is_no_other_winner(town: Path) -> None:
+    count(town, papers := box(80, 5))
+    people = ("孙惊哲", *PEOPLE[1:])
+    a_workbook(town / "candidates.xlsx", {"党委委员": [("姓名",), *zip(people)]})
+    a_workbook(
+        town / "ballots.xlsx", {"党委委员": [("票号", *people), *((at, *one) for at, one in enumerate(papers, 1))]}
+    )
+    run = tally("count", "ballots.xlsx", cwd=town)
+    assert (run.status, "结果变了" in run.err) == (0, False)

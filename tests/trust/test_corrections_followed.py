@@ -13,8 +13,8 @@ import pytest
 from building import NAMES, TEN, a_folder, a_whole_folder, a_workbook, ballot_rows, edit_settings
 from running import tally
 from tally.records.comparing.plain_words import value_words
-from tally.records.corrected.relisted import winners_respelt
 from tally.records.outdated import check_code_of
+from tally.records.respelt import winners_respelt
 from trust.frauds import in_cell
 from trust.test_entries_beside import run
 

@@ -10,7 +10,7 @@ import pytest
 
 from building import NAMES, TEN, a_folder, a_workbook, ballot_rows
 from running import tally
-from tally.records.corrected.relisted import winners_respelt
+from tally.records.respelt import winners_respelt
 
 pytestmark = pytest.mark.long
 PER_FILE = '\n[input]\nnumbering = "per-file"\n'

@@ -47,6 +47,7 @@ NAME_ALONE = say("只写姓名，单位职务写在后面的括号里")
 NOT_ONE = say("一格写一个人的姓名；没有另选他人的留空，看不清的填“无法辨认”")
 _NOTHING = frozenset({"0", "nan", "null", "none"})  # what programs write for an empty cell, as people draw / or —
 _BLANKS = frozenset("\u3164\uffa0\u2800")  # letters and signs to Unicode, nothing to the eye
+_OR_A_NAME = regex(r"(?![不已未没是都全均])\w(赞成|同意)")
 _DOUBTED = regex("不清|模糊|潦草|疑|难辨|待[定核裁]")
 _UNREADABLE = regex("不清|[看认]不[出懂]|[字笔]迹|潦草|辨认")
 _SHOWN = 3  # names that a sentence gives as examples
@@ -258,6 +259,8 @@ def _bad_name(grid: Grid, row: int, column: int, written: str, contest: Contest)
         )
     if fold(written) in ILLEGIBLE_WORDS or normalise(written).key in {person.key for person in contest.candidates}:
         return None
+    if _OR_A_NAME.fullmatch(written) and written in contest.eligible:
+        return None
     wrong = no_name(written)
     name = written_in(written, contest)
     if wrong is None and name.note and name.key not in contest.namesakes and not describes(name.note):
@@ -275,6 +278,8 @@ def no_name(text: str) -> tuple[Message, Message] | None:
         return found, say("看得清的只写姓名；看不清的填“无法辨认”，由监票人裁定")
     if fold(text) in DITTO:
         return found, say("把姓名写全，不用“同上”")
+    if _OR_A_NAME.fullmatch(text):
+        return found, say('姓名和符号各填一格；这就是姓名的，在 [[contest]] 写 eligible = ["{name}"]', name=text)
     if set(fold(text)) <= set(FAMILIES) or not name.key or says_an_answer(name.note) or with_a_sign(text):
         return found, say("姓名和符号各填一格，不要错列")
     if not any(map(str.isalnum, text)) or _UNREADABLE.search(name.key) or name.key.casefold() in _NOTHING:

@@ -14,8 +14,9 @@ from tally.counting.canvass import Canvass
 from tally.counting.trial import trial_election
 from tally.documents.folders.scaffold import NewElection
 from tally.domain.election import Election
+from tally.domain.legend import Legend, fold
 from tally.domain.message import say
-from tally.domain.problem import Problem, Problems, warning
+from tally.domain.problem import FEW, Problem, Problems, warning
 from tally.domain.recorded import Record
 from tally.records.afterwards.second_thoughts import not_counted
 from tally.records.beside.notes import hand_counts_left_behind, notes_left_behind, teams_left_behind
@@ -80,13 +81,24 @@ def _as_a_trial_would(found: BallotsAlone, new: NewElection, known: Sequence[Pat
 
 
 def _counted_somehow(trial: Election, files: Sequence[str]) -> tuple[Canvass, Record] | None:
-    """Count as people have said, else as most mean 1 and 0. That serves for questions alone: no figure is kept."""
+    """Count as people have said, else as most mean 1 and 0, and a few cells that nobody can read as empty. That serves
+    for questions alone: no figure is kept."""
     legend = trial.method.legend
     usual = replace(legend, typed=(("0", legend.oppose[0]), ("1", legend.approve[0])))
     for signs in (legend,) if legend.typed else (legend, usual):
-        with suppress(Problems):
-            return count_election(replace(trial, method=replace(trial.method, legend=signs)), files)
+        try:
+            return _counted_with(signs, trial, files)
+        except Problems as refused:
+            unread = [str(one.found.values.get("text")) for one in refused.problems if one.code == "T339"]
+        if 0 < len(unread) <= FEW:
+            with suppress(Problems):
+                empty = ((fold(text), "") for text in unread)
+                return _counted_with(replace(signs, typed=(*signs.typed, *empty)), trial, files)
     return None
+
+
+def _counted_with(signs: Legend, trial: Election, files: Sequence[str]) -> tuple[Canvass, Record]:
+    return count_election(replace(trial, method=replace(trial.method, legend=signs)), files)
 
 
 def _not_compared(trial: Election) -> Iterator[Problem]:

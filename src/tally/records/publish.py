@@ -23,7 +23,7 @@ from tally.records.noted_count import announced, counted
 from tally.records.printed.paper_index import papers_of_a_count
 from tally.records.store import FILE, REPLACED, read_record
 from tally.records.unfinished_settings import void_by_rows
-from tally.records.vote_chain import outdated_problems, votes_left_behind
+from tally.records.vote_chain import OUT, outdated_problems, votes_left_behind
 
 RECOUNT = "recount.py"
 EARLIER_SCRIPTS = frozenset(  # SHA-256 of what earlier versions left beside their records
@@ -82,6 +82,10 @@ def publish(
             _never_mixed(older, record, folder)
             taken_back = [*undone(older, record, folder, election)]
             replaced = [journal.Act("replaced", {}, {"old": older["check_code"], "new": record["check_code"]})]
+        if folder.resolve() != (own := election.folder / OUT).resolve() and (standing := _older(own)):
+            from tally.records.undone import still_standing
+
+            taken_back += still_standing(standing, record)
         noted = journal.noted_in(folder, announced(record))
         moved = _moved(folder, older, election.folder) if older and replaced else {}
         listed, problems = _ballots_listed(record, election, ballots, typed)

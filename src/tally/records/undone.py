@@ -15,6 +15,7 @@ from tally.domain.recorded import Record
 from tally.double_entry.entry import Entry, compared_columns, read_entry
 from tally.records import journal
 from tally.records.originals import laid_out
+from tally.records.respelt import winners_respelt
 from tally.records.store import FILE, as_typed
 from tally.records.typed_over import left_from_before
 from tally.records.typed_since import moved_rulings
@@ -23,7 +24,7 @@ from tally.records.typed_since import moved_rulings
 def undone(older: Record, record: Record, out: Path, election: Election) -> Iterator[Problem]:
     """Compare a record with the `older` one that still stands in `out`. Warn where others are elected for want of
     something that one was given (T873), and of rulings whose ballot has another number now (T511), and of
-    rows that were not typed over with the rest (T877)."""
+    rows that were not typed over with the rest (T877). Else say who is elected now in place of whom (T691)."""
     files, now = _ballots(older), _ballots(record)
     others = not files.keys() <= now.keys()
     for old, new in zip(older["contests"], record["contests"], strict=False):
@@ -46,6 +47,8 @@ def undone(older: Record, record: Record, out: Path, election: Election) -> Iter
                 "{office}的当选人与上一次计票不同；那一次给出的是：{given}", office=new["office"], given=tuple(given)
             )
             yield warning("T873", FILE, found, say("核对哪一次给出的是对的；是上一次的，照那样重新计票"))
+        elif not winners_respelt(old, new):
+            yield _others_elected(old, new)
     ruled = any(one in record["rulings"] for one in older.get("rulings", ()))
     by_hand = all(one["ballots"]["collected"] <= KEPT for one in (*older["contests"], *record["contests"]))
     if files != now and (ruled or by_hand):
@@ -54,6 +57,26 @@ def undone(older: Record, record: Record, out: Path, election: Election) -> Iter
                 entries = _entry(election, older, root), _entry(election, record, election.folder)
                 yield from _renumbered(older, record, election, entries) if ruled else ()
                 yield from left_from_before(election, *entries) if by_hand else ()
+
+
+def still_standing(older: Record, record: Record) -> Iterator[Problem]:
+    """Warn where a count is written elsewhere, and the `older` one that would be printed elects others (T873)."""
+    pairs = zip(older["contests"], record["contests"], strict=False) if older["election"] == record["election"] else ()
+    for old, new in pairs:
+        if names := tuple(sorted({*old["outcome"]["elected"]} ^ {*new["outcome"]["elected"]})):
+            found = say(
+                "这里还是上一次的结果，{office}的当选人与这一次不同：{names}", office=new["office"], names=names
+            )
+            yield warning("T873", f"out/{FILE}", found, say("打印、封存的是这一份：要用新的，不加 --out 再计一次"))
+
+
+def _others_elected(old: Record, new: Record) -> Problem:
+    """Say whom a new count has seated and unseated; nobody holds two tables of names against each other by eye."""
+    then, now = old["outcome"]["elected"], new["outcome"]["elected"]
+    come, gone = tuple(name for name in now if name not in then), tuple(name for name in then if name not in now)
+    changes = [say("{names}现在当选", names=come)] * bool(come) + [say("{names}不再当选", names=gone)] * bool(gone)
+    found = say("这是重新计票，{office}的结果变了：{changes}", office=new["office"], changes=tuple(changes))
+    return warning("T691", FILE, found, say("改动对的，以这一次为准；没有想到会变的，看改了什么：tally diff"))
 
 
 def _ballots(record: Record) -> dict[str, str]:

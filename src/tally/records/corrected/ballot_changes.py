@@ -30,9 +30,10 @@ from tally.folder.election import FILE as ELECTION
 from tally.folder.election import read_election
 from tally.records.as_recorded import as_recorded
 from tally.records.corrected.comparable import in_any_order, of_one_kind
-from tally.records.corrected.relisted import relisted, under_present_ids, winners_respelt
+from tally.records.corrected.relisted import relisted, under_present_ids
 from tally.records.originals import laid_out
 from tally.records.resaved.saved_again import changed_since, dressed_since
+from tally.records.respelt import winners_respelt
 from tally.records.store import FILE, read_record
 from tally.records.verifying.verify import inputs_of
 from tally.sheets.shown.appearance import misleads

@@ -14,7 +14,8 @@ from tally.records.comparing.differences import Difference, differences
 from tally.records.comparing.plain_words import place_words, value_words
 from tally.records.corrected.ballot_changes import ContestChanges, files_changed, other_files
 from tally.records.corrected.corrections import new_ids, rulings_changed
-from tally.records.corrected.relisted import respelt, under_present_ids
+from tally.records.corrected.relisted import under_present_ids
+from tally.records.respelt import respelt
 
 SILENT = ("check_code", "inputs", "problems", "report_order", "schema", "votes_before")  # that: by their codes
 _DERIVED = {"piles", "arithmetic", "percent", "report_order", "figure_code"}

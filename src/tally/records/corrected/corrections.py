@@ -21,8 +21,9 @@ from tally.records.corrected.ballot_changes import (
     files_in_words,
     files_saved,
 )
-from tally.records.corrected.relisted import are_alike, under_present_ids, winners_respelt
+from tally.records.corrected.relisted import under_present_ids
 from tally.records.corrected.warned import looking_otherwise
+from tally.records.respelt import are_alike, winners_respelt
 from tally.records.seal import sealed_records
 from tally.records.store import FILE, REPLACED, read_record
 from tally.records.succession import CODE, succession

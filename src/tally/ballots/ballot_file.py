@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from itertools import chain
-from pathlib import Path
 
 from tally.ballots.answers.senders import Senders
-from tally.ballots.ballot_sheet import read_as, read_sheet
+from tally.ballots.ballot_sheet import read_sheet
 from tally.ballots.by_hand.cover_figures import OnCover, of_the_hall
 from tally.ballots.by_hand.figures import Noted
 from tally.ballots.by_hand.labels import is_other_list
@@ -17,7 +16,7 @@ from tally.ballots.by_hand.totals import not_their_own
 from tally.ballots.columnar.column_file import read_whole
 from tally.ballots.heading_words import COVER
 from tally.ballots.heaps.equal_ballots import added_by_heaps, most_added, too_many_added
-from tally.ballots.layouts.layout import Part, is_of
+from tally.ballots.layouts.layout import is_of
 from tally.ballots.layouts.tallies.tally_blocks import MOST_PILES, too_many_piles
 from tally.ballots.layouts.tallies.tally_sheet import without_sums
 from tally.ballots.layouts.tallies.team_names import is_sum, sums_up
@@ -28,8 +27,6 @@ from tally.ballots.notes.unused_text import beside_rulings
 from tally.ballots.other_sheets import (
     is_a_table,
     like_ballots,
-    look_like_ballots,
-    mere_lists,
     parts_beside,
     votes_beside_ballots,
 )
@@ -37,24 +34,28 @@ from tally.ballots.reading import Reading
 from tally.ballots.rulings.rulings_file import COLUMNS, holds_rulings
 from tally.ballots.sheets_aside import against_the_piles
 from tally.ballots.unfollowed.routine_words import own_names
+from tally.ballots.which_sheets import (
+    AGREEMENT,
+    AGREEMENT_HEADINGS,
+    accompanies,
+    columns_of,
+    left_out,
+    nothing_here,
+    sheets_of,
+)
 from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile
-from tally.domain.election import Contest, Election, InputFile
+from tally.domain.election import Election, InputFile
 from tally.domain.frozen import frozen
 from tally.domain.message import say
-from tally.domain.problem import Problem, Problems, error, errors_among, info, place, warning
+from tally.domain.problem import Problem, Problems, errors_among, place, warning
 from tally.domain.regex import regex
-from tally.names.normalise import normalise
-from tally.sheets.formats.stored import StoredWorkbook
 from tally.sheets.grid import Grid, grid_of_rows
 from tally.sheets.parquet import COLUMNAR, ColumnFile, sha256_of
 from tally.sheets.paths import SheetPath, shown_path
 from tally.sheets.table import Table
 from tally.sheets.workbook import DELIMITED, Workbook, open_workbook
 
-AGREEMENT = "核对记录"  # the sheet in which an entry that two typists agreed on says what it was made from
-AGREEMENT_HEADINGS = ("项目", "名称", "SHA-256")
-SCANNED_PAGES = "页"  # the sheet in which a workbook made from scans accounts for every page
 SCANNED_PICTURES = "pictures.zip"  # beside the workbook of a scan
 _HASH = regex("SHA-256|[0-9a-f]{64}")
 _FEW_SHEETS = 8  # each of more may be named, and would read all the others
@@ -125,7 +126,7 @@ def read_workbook(
     reading = Reading(cells, entry, problems=list(workbook.problems))
     beside = _beside(workbook, target, reading.problems)
     strange: list[str] = []
-    sheets = _sheets(workbook, target, shown, election, reading)
+    sheets = sheets_of(workbook, target, shown, election, reading)
     for name, contests in sorted(sheets, key=lambda sheet: is_sum(sheet[0])):  # a sum may stand before its parts
         typed = [pile for pile in reading.piles if isinstance(pile, Batch)] if is_sum(name) else []
         if (
@@ -157,11 +158,11 @@ def read_workbook(
 
         mixed = [one for grid in reading.aside if "票号" in grid.texts for one in of_several_contests(grid)]
         if entry or not errors_among(aside):
-            reading.problems += mixed or [_nothing_here(shown, strange, election)]
+            reading.problems += mixed or [nothing_here(shown, strange, election)]
         reading.refused.update(contest.id for contest in election.contests)
     elif reading.aside and not (reading.known or reading.refused or beside or reading.figures or target.area):
         reading.problems += [] if any(grid.rows for grid in reading.aside) else [_nothing_in_it(shown, target.sheet)]
-    reading.problems += [_left_out(shown, name) for name in strange if reading.known]
+    reading.problems += [left_out(shown, name) for name in strange if reading.known]
     reading.piles, summed = without_sums(reading.piles, election.contests)
     reading.problems += summed
     ballots = sum(pile.ballots for pile in reading.piles)
@@ -203,30 +204,6 @@ def _beyond_measure(piles: Sequence[AnyPile], shown: str, election: Election) ->
 def _is_written_on(rulings: Table) -> bool:
     """Whether a sheet of rulings has more than the headings that an entry workbook comes with."""
     return not {"", *(column.headings[0] for column in COLUMNS)}.issuperset(chain(*rulings.rows))
-
-
-def columns_of(
-    election: Election,
-    target: SheetPath,
-    shown: str,
-    skip: frozenset[str],
-    problems: list[Problem],
-    columns: Sequence[str],
-) -> list[Contest]:
-    """Return the contest that a file in columns holds: the one it is named after, or `file#contest`; else the only one
-    whose candidates all have a column, which is said (T320). T353 when there is none."""
-    wanted = target.sheet or target.file.stem
-    found = [contest for contest in election.contests if is_of(wanted, contest)]
-    if not found and target.sheet is None:
-        keys = {normalise(name).key for name in columns}
-        found = [
-            contest for contest in election.contests if all(candidate.key in keys for candidate in contest.candidates)
-        ]
-        found = found if len(found) == 1 else []
-        problems += [read_as(Part(contest, "matrix", None), shown) for contest in found]
-    if not found:
-        problems.append(_nothing_here(shown, (wanted,), election))
-    return [contest for contest in found if contest.id not in skip]
 
 
 def _read_columns(
@@ -283,15 +260,6 @@ def _not_named(workbook: Workbook, target: SheetPath, election: Election) -> Ite
                 yield from () if private or like_ballots(parts_beside(grid, election), "", name) else [grid]
 
 
-def accompanies(name: str, grid_of: Callable[[str], Grid]) -> bool:
-    """Tell whether a sheet of a ballot workbook holds no ballots and is read by others. Clerks call their own notes
-    核对记录 too: the program's is known by what it holds."""
-    if name.strip() == AGREEMENT:
-        with suppress(Problems):
-            return AGREEMENT_HEADINGS[-1] in grid_of(name).texts
-    return name.strip() in (AGREEMENT, SCANNED_PAGES) or holds_rulings(name)
-
-
 def _added(workbook: Workbook, name: str) -> list[Grid]:
     """Return what people have written into the program's 核对记录, if anything; each of its own rows has a hash."""
     grid, width = workbook.grid(name), len(AGREEMENT_HEADINGS)
@@ -303,64 +271,7 @@ def _added(workbook: Workbook, name: str) -> list[Grid]:
     return [grid_of_rows(grid.file, grid.sheet, rows)]
 
 
-def _sheets(
-    workbook: Workbook, target: SheetPath, shown: str, election: Election, reading: Reading
-) -> list[tuple[str, tuple[Contest, ...]]]:
-    """Return the sheets to be read, each with the contests it may be of."""
-    names = workbook.sheet_names
-    if target.file.suffix.lower() in DELIMITED:
-        stem = target.file.stem
-        saved = stem.rpartition("-")[2]  # spreadsheet programs save each sheet of a workbook as workbook-sheet.csv
-        named = tuple(contest for contest in election.contests if is_of(target.sheet or stem, contest))
-        after = tuple(contest for contest in election.contests if target.sheet is None and is_of(saved, contest))
-        return [(names[0], named or after or election.contests)]
-    if target.sheet is not None and target.sheet not in names:
-        reading.problems.append(no_such_sheet(shown, target.sheet, names))
-        reading.refused.update(contest.id for contest in election.contests)
-        return []
-    if target.sheet is None and isinstance(workbook, StoredWorkbook) and workbook.apart:
-        found = say("文件里有{count}次选举，没有写明是哪一次", count=len(names))
-        remedy = say("写 文件名#名称，名称有：{sheets}", sheets=tuple(names[:5]))
-        reading.problems.append(error("T354", shown, found, remedy))
-        reading.refused.update(contest.id for contest in election.contests)
-        return []
-    looked_at = [target.sheet] if target.sheet else [name for name in names if not accompanies(name, workbook.grid)]
-    by_name = {name: tuple(contest for contest in election.contests if is_of(name, contest)) for name in looked_at}
-    if any(by_name.values()):
-        unnamed = [name for name in looked_at if not by_name[name]]
-        sums = look_like_ballots(workbook, unnamed, shown, election, reading)
-        named_here = [(name, found) for name, found in by_name.items() if found]
-        return [*named_here, *((name, election.contests) for name in sums)]
-    lists = mere_lists(workbook, looked_at, election)
-    reading.aside += map(workbook.grid, lists)
-    reading.problems += (_left_out(shown, name) for name in lists)
-    return [(name, election.contests) for name in looked_at if name not in lists]
-
-
-def _nothing_here(shown: str, names: Sequence[str], election: Election) -> Problem:
-    contest = election.contests[0]
-    people = tuple(candidate.name for candidate in contest.candidates[:2])
-    headed = say("表头写 票号、{names}……（一人一列），或者写 票号、赞成的候选人（一格里写几个姓名）", names=people)
-    if Path(shown).suffix.lower() in DELIMITED | COLUMNAR:
-        found = say("文件里看不出是谁的选票：没有写着候选人姓名的表头")
-        return error("T353", shown, found, say("{headed}；用 tally inspect 看程序读到了什么", headed=headed))
-    offices = " 或 ".join(contest.office for contest in election.contests)
-    found = say("没有哪张工作表的名称是所选职务，也看不出是谁的选票：{sheets}", sheets=tuple(names))
-    remedy = say("不是选票的文件不要给出；把装选票的工作表改名为 {offices}；{headed}", offices=offices, headed=headed)
-    return error("T353", shown, found, remedy)
-
-
 def _nothing_in_it(shown: str, sheet: str | None) -> Problem:
     found = say("这份录入表里一张票也没有") if sheet else say("这个文件的格子都是空的，一张票也没有")
     remedy = say("可能是没有保存、拿错了文件，或只贴着照片：找来录好的那一份，一起计票；是多余的空表，移走它")
     return warning("T872", place(shown, sheet or ""), found, remedy)
-
-
-def _left_out(shown: str, name: str) -> Problem:
-    return info("T323", place(shown, name), say("工作表“{sheet}”不是选票，没有读入", sheet=name))
-
-
-def no_such_sheet(file: str, sheet: str, names: Sequence[str]) -> Problem:
-    """Return the problem of a sheet that was asked for and is not among a workbook's `names` (T354)."""
-    found = say("没有名为“{sheet}”的工作表", sheet=sheet)
-    return error("T354", file, found, say("文件里有：{sheets}", sheets=tuple(names)))

@@ -14,7 +14,7 @@ from platform import node
 import numpy as np
 
 from tally.ballots.answers.senders import Senders
-from tally.ballots.ballot_file import AGREEMENT, columns_of, read_ballot_file
+from tally.ballots.ballot_file import read_ballot_file
 from tally.ballots.ballot_numbers import plain_numbers
 from tally.ballots.by_hand.cover_figures import OnCover
 from tally.ballots.by_hand.figures import Noted
@@ -25,6 +25,7 @@ from tally.ballots.rulings.rulings_file import rulings_beside
 from tally.ballots.team_column import by_team, stretches_of
 from tally.ballots.text_blocks import BLOCK_SIZE, is_long, read_text_blocks
 from tally.ballots.traces.number_order import is_sorted_by_marks, put_back, said_by_number
+from tally.ballots.which_sheets import AGREEMENT, columns_of
 from tally.counting.cutting import Piece
 from tally.counting.kernel import count
 from tally.counting.patterns import NO_PATTERNS, Patterns, patterns_of

@@ -15,13 +15,13 @@ from functools import reduce
 from operator import add
 
 from tally.ballots.answers.senders import sent_twice, without_a_vote
-from tally.ballots.ballot_file import SCANNED_PAGES
 from tally.ballots.ballot_numbers import row_number
 from tally.ballots.by_hand.answered import unanswered
 from tally.ballots.by_hand.figures import Noted
 from tally.ballots.files.paths import find_ballot_files
 from tally.ballots.notes.unused import Unused
 from tally.ballots.rulings.rulings_file import Rulings, left_in_folder, read_rulings
+from tally.ballots.which_sheets import SCANNED_PAGES
 from tally.counting.canvass import Pile
 from tally.counting.cutting import Piece, cut
 from tally.counting.duplicates import cells_named_twice

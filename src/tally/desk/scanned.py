@@ -9,8 +9,8 @@ from itertools import chain
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from tally.ballots.ballot_file import SCANNED_PAGES
 from tally.ballots.rulings.rulings_file import SHEET, open_lines, read_rulings
+from tally.ballots.which_sheets import SCANNED_PAGES
 from tally.desk.desk import FIRST
 from tally.domain.election import Contest, Election
 from tally.domain.message import say

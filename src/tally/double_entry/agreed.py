@@ -7,11 +7,11 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from itertools import islice
 
-from tally.ballots.ballot_file import AGREEMENT, AGREEMENT_HEADINGS
 from tally.ballots.files.paths import find_ballot_files
 from tally.ballots.heading_words import folded
 from tally.ballots.notes.unused import Unused
 from tally.ballots.rulings.rulings_file import left_behind
+from tally.ballots.which_sheets import AGREEMENT, AGREEMENT_HEADINGS
 from tally.counting.kernel import count
 from tally.counting.piles import Counted
 from tally.domain.ballot import Batch

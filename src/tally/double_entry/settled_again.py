@@ -10,9 +10,9 @@ from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path, PurePath
 
-from tally.ballots.ballot_file import AGREEMENT
 from tally.ballots.files.paths import SUFFIXES
 from tally.ballots.heading_words import COVER
+from tally.ballots.which_sheets import AGREEMENT
 from tally.domain.count import AnyPile
 from tally.domain.election import Election, InputFile
 from tally.domain.frozen import frozen

@@ -17,7 +17,7 @@ from pathlib import Path, PurePath
 from typing import Any, TypeVar
 
 from tally.ballots.ballot_columns import NUMBER_HEADING, VOID_HEADING
-from tally.ballots.ballot_file import no_such_sheet
+from tally.ballots.which_sheets import no_such_sheet
 from tally.documents.exports import proof
 from tally.domain.election import Election
 from tally.domain.frozen import frozen

@@ -11,11 +11,11 @@ from dataclasses import field, replace
 from typing import TYPE_CHECKING, Any
 
 from tally.ballots.ballot_columns import NUMBER_HEADING, REMARK_HEADING, VOID_HEADING
-from tally.ballots.ballot_file import SCANNED_PAGES
 from tally.ballots.heading_words import COVER, SIGN, WRITE_IN
 from tally.ballots.remarks import BLANK_BALLOT
 from tally.ballots.rulings.rulings_file import PICTURE, UNSURE
 from tally.ballots.rulings.rulings_file import SHEET as RULINGS
+from tally.ballots.which_sheets import SCANNED_PAGES
 from tally.counting.twice.scanned_twice import DIGEST, FILE, OFFICE, PAGE, SAME_STROKES
 from tally.documents.entries.entry_cover import SIGNATURES
 from tally.documents.entries.entry_workbook import open_entry

@@ -11,7 +11,6 @@ from functools import cache
 import numpy as np
 
 from tally.ballots.ballot_columns import NUMBER_HEADING
-from tally.ballots.ballot_file import accompanies
 from tally.ballots.by_hand.cover_figures import against_cover
 from tally.ballots.by_hand.figures import noted_for_each
 from tally.ballots.by_hand.results import is_of_an_earlier_vote
@@ -30,6 +29,7 @@ from tally.ballots.unfollowed.harmless import is_commonplace, is_harmless
 from tally.ballots.unfollowed.routine_words import is_routine, own_names
 from tally.ballots.unfollowed.unread_words import not_followed, unread_words
 from tally.ballots.weighty_words import UNDOES, weight
+from tally.ballots.which_sheets import accompanies
 from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile
 from tally.domain.election import Election

@@ -13,7 +13,7 @@ from pathlib import Path
 
 import numpy as np
 
-from tally.ballots.ballot_file import accompanies, no_such_sheet, read_ballot_file
+from tally.ballots.ballot_file import read_ballot_file
 from tally.ballots.ballot_sheet import setting_of
 from tally.ballots.columnar.column_grid import as_grid
 from tally.ballots.diagnosis.first_cause import traced
@@ -37,6 +37,7 @@ from tally.ballots.other_sheets import like_ballots
 from tally.ballots.statistics import without_statistics
 from tally.ballots.unsigned_names import unprovided
 from tally.ballots.which_layout import in_usual_words, parts_of
+from tally.ballots.which_sheets import accompanies, no_such_sheet
 from tally.domain.ballot import Batch
 from tally.domain.election import Contest, Election, Method
 from tally.domain.frozen import frozen

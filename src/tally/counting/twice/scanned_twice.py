@@ -11,7 +11,7 @@ from hashlib import file_digest
 from pathlib import Path
 
 from tally.ballots.ballot_columns import NUMBER_HEADING
-from tally.ballots.ballot_file import SCANNED_PAGES
+from tally.ballots.which_sheets import SCANNED_PAGES
 from tally.counting.pieces import PileCount
 from tally.domain.election import Election
 from tally.domain.message import say

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
-from tally.ballots.ballot_file import AGREEMENT
 from tally.ballots.rulings.rulings_file import SHEET as RULINGS
 from tally.ballots.rulings.rulings_file import holds_rulings
+from tally.ballots.which_sheets import AGREEMENT
 from tally.documents.entries.ballot_sheets import cell_value, sheet_title
 from tally.documents.layout import table
 from tally.documents.printed_sheets import print_on_a4

@@ -10,11 +10,12 @@ from collections.abc import Iterator, Sequence, Set
 from contextlib import suppress
 from pathlib import Path
 
-from tally.ballots.ballot_file import SCANNED_PAGES, SCANNED_PICTURES
+from tally.ballots.ballot_file import SCANNED_PICTURES
 from tally.ballots.notes.beside_lists import remarks_on_candidates
 from tally.ballots.notes.unused import Unused, discreet, quoted_line
 from tally.ballots.rulings.rulings_file import SHEETS
 from tally.ballots.weighty_words import UNDOES, weight
+from tally.ballots.which_sheets import SCANNED_PAGES
 from tally.counting.canvass import Canvass
 from tally.counting.twice.scanned_twice import digest_of
 from tally.domain.election import Election

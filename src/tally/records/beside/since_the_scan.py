@@ -8,8 +8,8 @@ from itertools import zip_longest
 from pathlib import PurePath
 
 from tally.ballots.ballot_columns import NUMBER_HEADING
-from tally.ballots.ballot_file import AGREEMENT, SCANNED_PAGES
 from tally.ballots.ballot_numbers import in_short
+from tally.ballots.which_sheets import AGREEMENT, SCANNED_PAGES
 from tally.counting.twice.scanned_twice import OFFICE
 from tally.domain.election import Contest, Election
 from tally.domain.legend import Legend, read_mark

@@ -27,7 +27,7 @@ from tally.ballots.tally_checks.team_figures import OF_A_TEAM
 from tally.ballots.unfollowed.harmless import is_harmless
 from tally.ballots.unfollowed.unread_columns import for_other_ends
 from tally.domain.election import Election
-from tally.domain.legend import WORDS, fold
+from tally.domain.legend import WORDS, Mark, fold
 from tally.domain.regex import regex
 from tally.names.titles import is_likely_name
 from tally.sheets.annotations import is_day
@@ -77,7 +77,21 @@ def _beside_ballots(grid: Grid, piles: Sequence[Pile]) -> dict[Cell, str]:
         others = rows[min((codes != usual for usual in expected), key=np.count_nonzero)].tolist()
         texts = {row: grid.text(row, column) for row in others} if 4 * len(others) <= len(rows) else {}
         found |= {grid.cell_of(row, column): text for row, text in texts.items() if not is_plain(text)}
-    return found
+    return found | {cell: text for pile in piles for cell, text in _slipped_out(grid, pile, unread).items()}
+
+
+def _slipped_out(grid: Grid, pile: Pile, unread: Sequence[int]) -> dict[Cell, str]:
+    """Return the lists of candidates beside ballots that approve nobody, be they ever so many: answers that lie one
+    column off. Where others have such a list as well, it is another question."""
+    rows = pile.cells[0][0] - grid.cell_of(0, 0)[0]
+    nobody = ~(pile.batch.marks == int(Mark.APPROVE)).any(axis=0)
+    if not nobody.any():
+        return {}
+    names = [who.name for who in pile.contest.candidates]
+    lists = grid.told(lambda text: sum(name in text for name in names) >= min(pile.contest.seats, 2))
+    listed = ((column, lists[grid.codes[column, rows]]) for column in unread)
+    cells = ((row, column) for column, has in listed if not has[~nobody].any() for row in rows[has].tolist())
+    return {grid.cell_of(*cell): grid.text(*cell) for cell in cells}
 
 
 def _typed_over(grid: Grid, rows: Rows, column: int) -> dict[Cell, str]:

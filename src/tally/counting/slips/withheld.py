@@ -256,11 +256,13 @@ def _misread(batch: Batch, contest: Contest, drags: Sequence[tuple[int, range]])
 
 
 def _named_instead(batch: Batch, contest: Contest) -> Iterator[tuple[int, list[int]]]:
-    """Yield the few ballots that approve just as many as are to lose and oppose nobody, with all the others: callers
+    """Yield the odd ballots that approve just as many as are to lose and oppose nobody, with all the others: callers
     read out who is crossed out."""
     surplus = len(batch.marks) - contest.seats
     if 0 < 2 * surplus < contest.seats:
         approved = batch.marks == int(Mark.APPROVE)
         short = np.flatnonzero((approved.sum(axis=0) == surplus) & ~(batch.marks == int(Mark.OPPOSE)).any(axis=0))
-        for ballot in short.tolist() if _SELDOM * len(short) <= batch.ballots else ():
+        full = np.count_nonzero(approved.sum(axis=0) == contest.seats)
+        two_kinds = full and 4 * (full + len(short)) >= 3 * batch.ballots  # who chooses fewer, chooses any number
+        for ballot in short.tolist() if two_kinds or _SELDOM * len(short) <= batch.ballots else ():
             yield ballot, np.flatnonzero(~approved[:, ballot]).tolist()

@@ -8,23 +8,57 @@ from pathlib import Path
 
 from tally.ballots.ballot_numbers import number_key
 from tally.counting.patterns import KEPT
+from tally.domain.ballot import Batch
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import FEW, Problem, Problems, warning
 from tally.domain.recorded import Record
 from tally.double_entry.entry import Entry, compared_columns, read_entry
 from tally.records import journal
+from tally.records.dry_run import not_replaced
 from tally.records.originals import laid_out
 from tally.records.respelt import winners_respelt
 from tally.records.store import FILE, as_typed
-from tally.records.typed_over import left_from_before
+from tally.records.typed_over import left_beside, left_from_before, typed_anew
 from tally.records.typed_since import moved_rulings
 
 
 def undone(older: Record, record: Record, out: Path, election: Election) -> Iterator[Problem]:
     """Compare a record with the `older` one that still stands in `out`. Warn where others are elected for want of
     something that one was given (T873), and of rulings whose ballot has another number now (T511), and of
-    rows that were not typed over with the rest (T877). Else say who is elected now in place of whom (T691)."""
+    what was not typed over with the rest (T877). Else say who is elected now in place of whom (T691)."""
+    files, now = _ballots(older), _ballots(record)
+    yield from _other_winners(older, record, out)
+    ruled = any(one in record["rulings"] for one in older.get("rulings", ()))
+    by_hand = all(one["ballots"]["collected"] <= KEPT for one in (*older["contests"], *record["contests"]))
+    retyped, rows = list[tuple[Batch, Batch]](), list[Problem]()
+    if files != now and (ruled or by_hand):
+        with suppress(Problems), laid_out(older, out) as root:
+            if root:
+                entries = _entry(election, older, root), _entry(election, record, election.folder)
+                yield from _renumbered(older, record, election, entries) if ruled else ()
+                rows += left_from_before(election, *entries) if by_hand else ()
+                retyped += typed_anew(*entries) if by_hand else ()
+    for then, pile in retyped:
+        again = (one for one in older.get("rulings", ()) if one in record["rulings"] and one["contest"] == pile.contest)
+        own = (one["ballot"] for one in again if (one.get("file") or "") in pile.name)
+        yield from left_beside(then, pile, {*map(number_key, own)})
+    piles = not_replaced(older, record, {pile.name for _, pile in retyped}) if files != now else ()
+    yield from (*rows, *(one for one in piles if not any(row.place.startswith(one.place) for row in rows)))
+
+
+def still_standing(older: Record, record: Record) -> Iterator[Problem]:
+    """Warn where a count is written elsewhere, and the `older` one that would be printed elects others (T873)."""
+    pairs = zip(older["contests"], record["contests"], strict=False) if older["election"] == record["election"] else ()
+    for old, new in pairs:
+        if names := tuple(sorted({*old["outcome"]["elected"]} ^ {*new["outcome"]["elected"]})):
+            found = say(
+                "这里还是上一次的结果，{office}的当选人与这一次不同：{names}", office=new["office"], names=names
+            )
+            yield warning("T873", f"out/{FILE}", found, say("打印、封存的是这一份：要用新的，不加 --out 再计一次"))
+
+
+def _other_winners(older: Record, record: Record, out: Path) -> Iterator[Problem]:
     files, now = _ballots(older), _ballots(record)
     others = not files.keys() <= now.keys()
     for old, new in zip(older["contests"], record["contests"], strict=False):
@@ -49,25 +83,6 @@ def undone(older: Record, record: Record, out: Path, election: Election) -> Iter
             yield warning("T873", FILE, found, say("核对哪一次给出的是对的；是上一次的，照那样重新计票"))
         elif not winners_respelt(old, new):
             yield _others_elected(old, new)
-    ruled = any(one in record["rulings"] for one in older.get("rulings", ()))
-    by_hand = all(one["ballots"]["collected"] <= KEPT for one in (*older["contests"], *record["contests"]))
-    if files != now and (ruled or by_hand):
-        with suppress(Problems), laid_out(older, out) as root:
-            if root:
-                entries = _entry(election, older, root), _entry(election, record, election.folder)
-                yield from _renumbered(older, record, election, entries) if ruled else ()
-                yield from left_from_before(election, *entries) if by_hand else ()
-
-
-def still_standing(older: Record, record: Record) -> Iterator[Problem]:
-    """Warn where a count is written elsewhere, and the `older` one that would be printed elects others (T873)."""
-    pairs = zip(older["contests"], record["contests"], strict=False) if older["election"] == record["election"] else ()
-    for old, new in pairs:
-        if names := tuple(sorted({*old["outcome"]["elected"]} ^ {*new["outcome"]["elected"]})):
-            found = say(
-                "这里还是上一次的结果，{office}的当选人与这一次不同：{names}", office=new["office"], names=names
-            )
-            yield warning("T873", f"out/{FILE}", found, say("打印、封存的是这一份：要用新的，不加 --out 再计一次"))
 
 
 def _others_elected(old: Record, new: Record) -> Problem:

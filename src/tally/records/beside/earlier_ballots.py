@@ -110,7 +110,9 @@ def _same_piles(
             same = row_for_row(_order(old, there), _order(new, here))
             alike = alike or (same.agree if same.once_in > least else 0)
         votes = _approvals(election, new, here)
-        if votes == _approvals(earlier, old, there) and rarity(votes, new.ballots) > least * len(pairs):
+        itself = (old.name, old.ballots) == (new.name, new.ballots)  # there is one such pair for each pile
+        rare = rarity(votes, new.ballots) > (ONCE_IN if itself else least * len(pairs))
+        if rare and votes == _approvals(earlier, old, there):
             alike = new.ballots
         if not alike and isinstance(old, Batch) and isinstance(new, Batch) and (void := _void_again(old, new)):
             found = say("第{ballots}张票上一次也是整票无效，不像巧合：可能是另存时留下的", ballots=void)

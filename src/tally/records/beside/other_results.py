@@ -12,6 +12,7 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, warning
 from tally.domain.recorded import Record
 from tally.domain.regex import regex
+from tally.records.dry_run import piles_again
 from tally.records.store import FILE, parse_record, read_record
 from tally.records.vote_chain import seen_from
 
@@ -37,7 +38,7 @@ def later_results(record: Record, folder: Path) -> Iterator[Problem]:
 
 
 def counted_for_another_end(election: Election, record: Record) -> Iterator[Problem]:
-    """Warn of ballot files that are, to the byte, those of a rehearsal or a preliminary vote in this folder (T877)."""
+    """Warn of ballot files and piles that are those of a rehearsal or a preliminary vote in this folder (T877)."""
     files = {file["sha256"]: file["path"] for file in record["inputs"] if file["role"] == "ballots"}
     for path in sorted(election.folder.glob(f"*/{FILE}")) if election.title and election.mode == "official" else ():
         with suppress(Problems, OSError):
@@ -45,11 +46,13 @@ def counted_for_another_end(election: Election, record: Record) -> Iterator[Prob
                 other = read_record(path)
                 rehearsed, stage = other["election"]["mode"] == "rehearsal", other["election"]["stage"]
                 same = (files[one["sha256"]] for one in other["inputs"] if one["sha256"] in files)
-                for name in dict.fromkeys(same) if rehearsed or election.stage.value != stage == "preliminary" else ():
-                    found = say(
-                        "这个文件在{vote}时就计过，此后没有改过", vote=say("演练") if rehearsed else say("预选")
-                    )
-                    yield warning("T877", name, found, WHOSE)
+                if rehearsed or election.stage.value != stage == "preliminary":
+                    vote, whole = say("演练") if rehearsed else say("预选"), [*dict.fromkeys(same)]
+                    for name in whole:
+                        yield warning("T877", name, say("这个文件在{vote}时就计过，此后没有改过", vote=vote), WHOSE)
+                    for name in piles_again(other, record) if "contests" in record else ():
+                        if name.partition(" › ")[0] not in whole:
+                            yield warning("T877", name, say("每个数都与{vote}时计的相同", vote=vote), WHOSE)
 
 
 def latest_first(paths: Collection[Path]) -> list[Path]:

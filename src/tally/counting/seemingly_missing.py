@@ -66,9 +66,13 @@ def skipped_numbers(election: Election, contest: Contest, piles: Sequence[Entere
             remedy = say("实到、发出、收回都要由人清点，不是录入的行数；本来没有这个组的，不用改")
             return [warning("T872", where, found, remedy, "I1")]
         round_ = ("0",) if _were_allotted([pile.numbers for pile in piles], election) else ()
-        skipped += (
-            gap for gap in numbers_lacking(election, piles, entered // 4) if "–" in gap and not gap.endswith(round_)
+        stretches = (
+            gap
+            for most, ending in ((entered // 4, round_), (entered // 2, ("0",)))  # the longer, the likelier allotted
+            for gap in numbers_lacking(election, piles, most)
+            if "–" in gap and not gap.endswith(ending)
         )
+        skipped += dict.fromkeys(stretches)
     few = 0 < len(skipped) <= MOST_IN_A_ROW or (ONE_IN * len(skipped) <= entered and _are_scattered(skipped))
     if not (numbered and few):
         return []

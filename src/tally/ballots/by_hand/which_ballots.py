@@ -163,24 +163,38 @@ def _numbered(noted: Noted, batch: Batch) -> Batch | None:
 def _share(noted: Noted, batch: Batch, contest: Contest) -> Batch | None:
     """Return a team's ballots where nothing says which they are: its place among equal shares of the rows.
 
-    That is a guess, so it is made only where the votes are the same but for a slip, and no stretch from the team's
-    first row gives them exactly: teams are not always of one size.
+    That is a guess, so it is made only where the votes are the same but for a slip or for two people's exchanged, and
+    no stretch from about the team's first row gives them exactly: teams are not always of one size.
     """
     if len(teams := _teams_of(noted)) != 1 or len(contest.candidates) < _TELLING:
         return None
 
-    def off(start: int, end: int) -> int:
-        least, most = approvals(batch.taken(np.arange(max(start, 0), min(end, batch.ballots))), contest)
+    def rows(start: int, end: int) -> Batch:
+        return batch.taken(np.arange(max(start, 0), min(end, batch.ballots)))
+
+    def off(part: Batch) -> int:
+        least, most = approvals(part, contest)
         return sum(max(low - got, got - high, 0) for got, low, high in zip(noted.figures, least, most, strict=True))
 
-    team = teams.pop()[0]
+    team, near = teams.pop()[0], range(-_SLIP, _SLIP + 1)
     for shares in range(max(team, 2), _TEAMS + 1):
         start, end = (batch.ballots * at // shares for at in (team - 1, team))
-        near = range(-_SLIP, _SLIP + 1)
-        if end - start > 2 * _SLIP and off(start, end) <= _SLIP:
-            exact = any(not off(start + one, end + two) for one in near for two in near)
-            return None if exact else batch.taken(np.arange(start, end))
+        if end - start > 2 * _SLIP and off(share := rows(start, end)) <= _SLIP:
+            return share if all(off(rows(start + one, end + two)) for one in near for two in near) else None
+        about = (rows(start + one, end + two) for one, two in product((0, 1), repeat=2) if end - start > 2 * _SLIP)
+        if found := next((one for one in about if _are_exchanged(noted.figures, approvals(one, contest)[0])), None):
+            return found
     return None
+
+
+def _are_exchanged(noted: Sequence[int], typed: Sequence[int]) -> bool:
+    """Whether two people have each other's votes, which are more than slips apart, and all others their own.
+
+    >>> [_are_exchanged((30, 29, 24, 17), typed) for typed in ((30, 29, 17, 24), (29, 30, 24, 17), (30, 29, 18, 23))]
+    [True, False, False]
+    """
+    apart = [pair for pair in zip(noted, typed, strict=True) if pair[0] != pair[1]]
+    return len(apart) == 2 and apart[0] == apart[1][::-1] and abs(apart[0][0] - apart[0][1]) > _SLIP
 
 
 def _teams_of(noted: Noted) -> set[Team]:

@@ -69,12 +69,16 @@ def unused_ballots(
     with suppress(Problems, OSError):
         if paths := [path for path in paths if path not in wide]:
             count = _Count(record, election or as_counted(record, folder))
-            said = set[str]()
+            said, each = set[str](), list[tuple[str, Problem]]()
             for path in paths:
                 with suppress(Problems, OSError):
-                    for problem in dict.fromkeys(count.against(SheetPath(path), shown := seen_from(path, folder))):
-                        said.add(shown)
-                        yield problem
+                    shown = seen_from(path, folder)
+                    each += ((shown, one) for one in dict.fromkeys(count.against(SheetPath(path), shown)))
+            harmless = count.adding_up()
+            for shown, problem in each:
+                if problem.found != OTHERS or shown not in harmless:
+                    said.add(shown)
+                    yield problem
             for problem in dict.fromkeys(against_the_parts(count, count.parts)):
                 said.add(problem.place)
                 yield problem
@@ -89,8 +93,11 @@ def other_ballots(record: Record, election: Election, parts: Mapping[str, SheetP
     for shown, part in parts.items():
         with suppress(Problems, OSError):
             found += count.against(part, shown, however_old=True)
+    versions = [part for part in count.strangers if part[1].seen]  # a team may have corrected its own sheet alone
     together = [
-        one for one in against_the_parts(count, count.parts) if one.code != "T873" or "names" in one.found.values
+        one
+        for one in against_the_parts(count, [*count.parts, *versions])
+        if one.code != "T873" or "names" in one.found.values
     ]
     lists = {file["path"] for file in record["inputs"]}  # of candidates and electors: these cannot be read as ballots
     unread = (one for one in found if one.found == UNREAD and one.place not in lists)
@@ -120,6 +127,7 @@ class _Count(RecordedCount):
     def __init__(self, record: Record, election: Election) -> None:
         super().__init__(record, election)
         self.parts: list[Part] = []
+        self.strangers: list[Part] = []  # parts that were not found among the ballots counted
         self._figures: list[Grid] = []  # sheets with a number beside each candidate, and no tally sheets
 
     def against(self, part: SheetPath, shown: str, *, however_old: bool = False) -> Iterator[Problem]:
@@ -139,6 +147,17 @@ class _Count(RecordedCount):
 
             listed = is_no_entry(path, refused=bool(other.refused))
             yield from heads_counted(path, shown, self.election, self.ruled) if listed else found
+
+    def adding_up(self) -> set[str]:
+        """Return the files of the `strangers` if the parts together have the very figures that were typed: teams' heaps
+        beside one list of all ballots."""
+        for kept in self.record.get("contests", ()):
+            if any(pile.contest == kept["id"] for _, pile in self.strangers):
+                parts = (pile for _, pile in (*self.parts, *self.strangers) if pile.contest == kept["id"])
+                ours, theirs = total_of(kept, self.counted.piles[kept["id"]]), total_of(kept, parts)
+                if (ours.candidates, ours.write_ins, ours.void) != (theirs.candidates, theirs.write_ins, theirs.void):
+                    return set()
+        return {shown for shown, _ in self.strangers}
 
     def _lacks_our_rulings(self, other: Counted) -> bool:
         """Whether an entry has only some of the record's rulings: those on a counted sheet hold for its ballots too."""
@@ -259,6 +278,7 @@ class _Count(RecordedCount):
             if all(is_among(pile, self.counted.piles[kept["id"]]) for pile in piles):
                 self.parts += ((shown, pile) for pile in piles)
             else:
+                self.strangers += ((shown, pile) for pile in piles)
                 yield warning("T873", shown, OTHERS, REMEDY)
 
 

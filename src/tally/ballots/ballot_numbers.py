@@ -7,7 +7,6 @@ import unicodedata
 from collections.abc import Iterable, Sequence
 
 import numpy as np
-import numpy.typing as npt
 
 from tally.ballots.ballot_columns import with_void
 from tally.ballots.suspicion import each
@@ -15,7 +14,7 @@ from tally.domain.legend import FAMILIES, fold
 from tally.domain.message import say
 from tally.domain.problem import Problem, error
 from tally.domain.regex import regex
-from tally.sheets.grid import Grid
+from tally.sheets.grid import Grid, Rows
 
 _MONTH, _NTH = "(Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)", r"([012]?\d|3[01])"
 _DATE = regex(  # as it is stored, and as it is shown, which is what a .csv gets
@@ -31,8 +30,6 @@ _WORDED = regex(
 )
 
 MOST_SHOWN = 10
-
-Rows = npt.NDArray[np.int64]
 
 
 def number_key(text: str) -> int | str:

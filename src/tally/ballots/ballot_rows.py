@@ -14,16 +14,12 @@ from tally.ballots.headings import Headings
 from tally.ballots.next_table import above_next_table
 from tally.ballots.remarks import says_blank
 from tally.ballots.suspicion import LISTED_AT_MOST, each
-from tally.ballots.written_cells import (
-    Flags,
-    Rows,
-    filled,
-)
+from tally.ballots.written_cells import Flags, filled
 from tally.domain.election import Method
 from tally.domain.legend import DITTO, WORDS, Mark, fold
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, info, warning
-from tally.sheets.grid import Grid
+from tally.sheets.grid import Grid, Rows
 
 UNTYPED = say("末尾的这张票一个符号也没有，可能还没有录入")
 

@@ -12,13 +12,12 @@ from tally.ballots.heading_words import CHECKED, VALID, VOID, folded
 from tally.ballots.headings import Headings
 from tally.ballots.remarks import Pile
 from tally.ballots.suspicion import each
-from tally.ballots.written_cells import Rows
 from tally.domain.legend import Mark, fold
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, error, warning
 from tally.domain.regex import regex
 from tally.names.titles import is_likely_name
-from tally.sheets.grid import Codes, Flags, Grid
+from tally.sheets.grid import Codes, Flags, Grid, Rows
 
 _YES, _NO = regex("(?i:√|是|1|true|y|yes)"), regex("(?i:否|0|false|no?)")
 _SOUND = regex("有效票?|正常|合格|[未不]超选?|无")

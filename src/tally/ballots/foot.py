@@ -25,9 +25,7 @@ from tally.domain.text_width import quoted
 from tally.names.normalise import normalise
 from tally.names.titles import is_likely_name
 from tally.sheets.annotations import NO_MORE, is_day, is_foot_line, is_remark, is_result, is_total
-from tally.sheets.grid import Flags, Grid
-
-Rows = npt.NDArray[np.int64]
+from tally.sheets.grid import Flags, Grid, Rows
 
 LONGEST_FOOT = 10  # rows
 _MOST_SIGNING = 6  # rows: a label, and those who sign under it

@@ -33,20 +33,13 @@ from tally.ballots.traces.skipped_cells import behind_two_signs, skipped_cells
 from tally.ballots.traces.untouched_rows import approving_unticked, untouched_rows, without_idle_signs, without_nobodies
 from tally.ballots.traces.untyped_column import told_of_untyped
 from tally.ballots.unsigned_names import unprovided
-from tally.ballots.written_cells import (
-    Rows,
-    against_remarks,
-    filled,
-    read_void,
-    read_write_ins,
-    unread_cells,
-)
+from tally.ballots.written_cells import against_remarks, filled, read_void, read_write_ins, unread_cells
 from tally.domain.ballot import Batch
 from tally.domain.election import Contest, Method
 from tally.domain.frozen import frozen
 from tally.domain.legend import Mark, is_folded, read_mark
 from tally.domain.problem import Problem, Severity, errors_among
-from tally.sheets.grid import FEW_ROWS, Grid
+from tally.sheets.grid import FEW_ROWS, Grid, Rows
 
 _UNREAD = 255
 

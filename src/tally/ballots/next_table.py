@@ -6,16 +6,13 @@ Whoever deletes only its headings has ballots read under the wrong names, so wha
 from __future__ import annotations
 
 import numpy as np
-import numpy.typing as npt
 
 from tally.ballots.ballot_columns import ballot_column
 from tally.ballots.heading_words import folded
 from tally.ballots.headings import Headings
 from tally.domain.message import say
 from tally.domain.problem import Problem, error
-from tally.sheets.grid import Grid
-
-Rows = npt.NDArray[np.int64]
+from tally.sheets.grid import Grid, Rows
 
 
 def above_next_table(grid: Grid, headings: Headings, rows: Rows) -> tuple[Rows, list[Problem]]:

@@ -7,12 +7,12 @@ from unicodedata import normalize
 
 import numpy as np
 
-from tally.ballots.suspicion import Rows, each
+from tally.ballots.suspicion import each
 from tally.domain.election import Method
 from tally.domain.legend import FAMILIES, Mark, fold, read_mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
-from tally.sheets.grid import Grid
+from tally.sheets.grid import Grid, Rows
 
 _ASTRAY = 6  # spaces: about the width of a column of marks
 _USUAL = frozenset({*"".join(FAMILIES.values()), *"☑☒✅❌—\ufe0e\ufe0f"})

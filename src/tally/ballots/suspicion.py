@@ -7,9 +7,6 @@ from collections.abc import Callable, Collection, Sequence
 from dataclasses import replace
 from typing import TypeVar
 
-import numpy as np
-import numpy.typing as npt
-
 from tally.ballots.ballot_columns import ballot_column
 from tally.ballots.form_headings import noted_columns
 from tally.ballots.heading_words import folded
@@ -17,14 +14,13 @@ from tally.ballots.headings import Headings
 from tally.ballots.singled_out import coloured_beside, singled_out
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, warning
-from tally.sheets.grid import Grid
+from tally.sheets.grid import Grid, Rows
 from tally.sheets.looks.misleading import OF_A_BALLOT, misleading
 from tally.sheets.table import Flaw
 
 LISTED_AT_MOST = 20_000  # places of one mistake that are told one by one
 
 T = TypeVar("T")
-Rows = npt.NDArray[np.int64]
 
 
 def suspicious(grid: Grid, rows: Rows, columns: Collection[int], heading: int | None = None) -> list[Problem]:

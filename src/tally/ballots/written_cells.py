@@ -41,7 +41,7 @@ from tally.names.titles import (
     says_more,
     with_title_in_brackets,
 )
-from tally.sheets.grid import FEW_ROWS, Grid
+from tally.sheets.grid import FEW_ROWS, Grid, Rows
 
 NAME_ALONE = say("只写姓名，单位职务写在后面的括号里")
 NOT_ONE = say("一格写一个人的姓名；没有另选他人的留空，看不清的填“无法辨认”")
@@ -102,7 +102,6 @@ def _typed(grid: Grid, headings: Headings, rows: Rows, marks: Marks, legend: Leg
     return np.asarray(signs | filled([*headings.names.values(), *headings.signs.values()]).any(axis=0))
 
 
-Rows = npt.NDArray[np.int64]
 Flags = npt.NDArray[np.bool_]
 
 

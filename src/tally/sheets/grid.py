@@ -33,6 +33,7 @@ from tally.sheets.table import Area, Flaw, address, cell_text, column_address, d
 
 Codes = npt.NDArray[np.int32]
 Flags = npt.NDArray[np.bool_]
+Rows = npt.NDArray[np.int64]  # which rows of a grid, counted from 0
 
 
 OVERLAPPING = 4  # times the cells of a sheet; merged ranges that hold more of them were made to be walked through

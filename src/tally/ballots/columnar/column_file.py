@@ -16,7 +16,7 @@ import numpy as np
 from tally.ballots.ballot_columns import BALLOT_COLUMNS
 from tally.ballots.ballot_numbers import plain_numbers
 from tally.ballots.columnar.column_grid import WORDS, all_rows, grid_of_stretch, is_coded
-from tally.ballots.columnar.plain_columns import NO_ROWS, Rows, plain_columns, texts_of
+from tally.ballots.columnar.plain_columns import NO_ROWS, plain_columns, texts_of
 from tally.ballots.headings import Headings, read_headings
 from tally.ballots.matrix import Sheet, read_matrix
 from tally.ballots.remarks import Pile, taken_back
@@ -29,7 +29,7 @@ from tally.domain.legend import Mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, Severity, error, errors_among, place
 from tally.sheets.arrow_columns import numbers_of, whole_numbers
-from tally.sheets.grid import Grid, grid_of_rows
+from tally.sheets.grid import Grid, Rows, grid_of_rows
 from tally.sheets.parquet import LONG, Block, ColumnFile
 
 

@@ -15,11 +15,10 @@ from tally.domain.election import Method
 from tally.domain.frozen import frozen
 from tally.domain.legend import Mark, is_folded, read_mark
 from tally.sheets.arrow_columns import numbers_of
-from tally.sheets.grid import Numbers, encoded
+from tally.sheets.grid import Numbers, Rows, encoded
 
 _UNREAD = 255
 
-Rows = npt.NDArray[np.int64]
 NO_ROWS: Rows = np.zeros(0, dtype=np.int64)
 
 

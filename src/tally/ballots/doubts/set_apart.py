@@ -10,7 +10,6 @@ from collections.abc import Sequence
 
 import numpy as np
 
-from tally.ballots.foot import Rows
 from tally.ballots.hand_spellings import are_strokes, in_figures
 from tally.ballots.heading_words import BOOKKEEPING, HEADER_WITHIN, HINTS, NEVER_READ, folded
 from tally.ballots.heaps.equal_ballots import several_in_remark
@@ -31,7 +30,7 @@ from tally.domain.legend import WORDS, Mark, fold
 from tally.domain.regex import regex
 from tally.names.titles import is_likely_name
 from tally.sheets.annotations import is_day
-from tally.sheets.grid import Grid
+from tally.sheets.grid import Grid, Rows
 
 _BESIDE_VOTES = regex(
     "[序编]号|名次|排[名序]|[率比%％]|年龄|出生|[合总共累]计|过半|半数|正字|页|[相之]差|差额|其中(?!无效|废|重复)|张数$"

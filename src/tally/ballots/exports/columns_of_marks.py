@@ -27,7 +27,7 @@ from tally.ballots.exports.unprofiled import (
     unopposed,
     untyped_rows,
 )
-from tally.ballots.foot import Rows, without_foot
+from tally.ballots.foot import without_foot
 from tally.ballots.headings import without_column
 from tally.ballots.heaps.equal_ballots import ballots_of_rows, withheld
 from tally.ballots.layouts.arranging import Matrix
@@ -48,7 +48,7 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, error, info, warning
 from tally.folder.profiles import Profile, fold_label
 from tally.names.normalise import find_person
-from tally.sheets.grid import Codes, Grid
+from tally.sheets.grid import Codes, Grid, Rows
 
 
 def columns_of_marks(grid: Grid, contests: Sequence[Contest], setting: Setting, profile: Profile) -> list[Part]:

@@ -8,7 +8,6 @@ import numpy as np
 
 from tally.ballots.exports.choices import which
 from tally.ballots.exports.columns_of_marks import read_by_profile
-from tally.ballots.foot import Rows
 from tally.ballots.layouts.arranging import Matrix
 from tally.ballots.layouts.layout import ABSTAIN, APPROVE, Part, Setting, keys_of
 from tally.ballots.suspicion import each
@@ -18,7 +17,7 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, error
 from tally.folder.profiles import Profile, fold_label
 from tally.names.normalise import find_person, normalise
-from tally.sheets.grid import Grid
+from tally.sheets.grid import Grid, Rows
 
 
 @frozen

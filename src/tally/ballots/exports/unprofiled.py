@@ -10,7 +10,6 @@ from collections.abc import Iterable, Iterator, Sequence
 import numpy as np
 
 from tally.ballots.ballot_columns import ballot_column
-from tally.ballots.foot import Rows
 from tally.ballots.heading_words import CHECKED, VALID, VERDICTS, folded
 from tally.ballots.headings import is_write_in
 from tally.ballots.layouts.layout import Setting, stands
@@ -20,7 +19,7 @@ from tally.domain.problem import Problem, error, warning
 from tally.folder.profiles import Profile, fold_label
 from tally.names.normalise import name_key
 from tally.names.titles import is_likely_name
-from tally.sheets.grid import Grid
+from tally.sheets.grid import Grid, Rows
 
 SAYS_NOTHING = frozenset({"有效", "否", *"0无-—/"})  # under 整票无效 or 另选他人
 _PASSED = frozenset({"", "是", "√", "有效", "1", "true", "yes", "y"})  # under 是否有效 or 核对

@@ -8,7 +8,6 @@ from collections.abc import Iterable, Iterator, Sequence
 import numpy as np
 
 from tally.ballots.ballot_columns import TIMES_HEADING, UNSURE_TIMES, times_of
-from tally.ballots.foot import Rows
 from tally.ballots.heading_words import BOOKKEEPING, NEVER_READ, NOTES, folded
 from tally.ballots.headings import Headings
 from tally.ballots.heaps.heap_sizes import MOST_KINDS, MOSTLY, SORTED, doubted_sizes
@@ -25,7 +24,7 @@ from tally.domain.problem import Problem, error, info, warning
 from tally.domain.regex import regex
 from tally.domain.text_width import quoted
 from tally.folder.profiles import fold_label
-from tally.sheets.grid import Grid
+from tally.sheets.grid import Grid, Rows
 
 MOST_BALLOTS = 10_000_000
 MOST_EQUAL = 1_000_000  # ballots of one sheet, where rows stand for several

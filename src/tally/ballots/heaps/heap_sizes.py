@@ -12,11 +12,10 @@ from dataclasses import replace
 
 import numpy as np
 
-from tally.ballots.foot import Rows
 from tally.domain.ballot import Batch
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
-from tally.sheets.grid import Grid
+from tally.sheets.grid import Grid, Rows
 
 MOSTLY = 4  # rows that follow a rule, for each one that does not
 SORTED, MOST_KINDS = 5, 4096  # rows of a kind each that show ballots to be sorted; the most that are looked at

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from tally.ballots.foot import Rows
 from tally.ballots.headings import Headings
 from tally.ballots.suspicion import each
 from tally.domain.message import say
@@ -12,7 +11,7 @@ from tally.domain.numerals import number_in_words
 from tally.domain.problem import Problem, error, warning
 from tally.domain.regex import regex
 from tally.domain.text_width import quoted
-from tally.sheets.grid import Grid
+from tally.sheets.grid import Grid, Rows
 
 _COUNTED = regex(r"[(（](\d{1,3})[张票]?[)）]|^[○〇√]{2,}$")
 _SO_MANY = regex(r"(?<![第每\d])([\d一两二三四五六七八九十]{1,3})\s*[张票]")

@@ -6,11 +6,11 @@ from collections.abc import Sequence
 
 import numpy as np
 
-from tally.ballots.suspicion import Rows, each
+from tally.ballots.suspicion import each
 from tally.domain.legend import FAMILIES, LONGEST_MARK, fold
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
-from tally.sheets.grid import Grid
+from tally.sheets.grid import Grid, Rows
 
 
 def repeated_signs(grid: Grid, ballots: Rows, columns: Sequence[int], used: Sequence[int]) -> list[Problem]:

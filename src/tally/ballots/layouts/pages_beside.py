@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 import numpy as np
 
-from tally.ballots.foot import Rows, above_foot, ballots_above
+from tally.ballots.foot import above_foot, ballots_above
 from tally.ballots.heading_words import COUNTING, folded
 from tally.ballots.headings import unheaded
 from tally.ballots.layouts.arranging import Matrix
@@ -25,7 +25,7 @@ from tally.domain.message import say
 from tally.domain.problem import Problems, info
 from tally.names.brackets import sets_apart
 from tally.names.normalise import find_person
-from tally.sheets.grid import Grid
+from tally.sheets.grid import Grid, Rows
 
 
 def pages_beside(grid: Grid, contest: Contest, row: int, method: Method) -> Part | None:

@@ -13,11 +13,11 @@ import numpy as np
 from tally.ballots.ballot_columns import BALLOT_COLUMNS
 from tally.ballots.ballot_numbers import in_short
 from tally.ballots.headings import Headings
-from tally.ballots.written_cells import Flags, Rows, filled
+from tally.ballots.written_cells import Flags, filled
 from tally.domain.legend import DITTO, EMPTY_BOXES, UNTICKED, Legend, Mark, fold
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, info, warning
-from tally.sheets.grid import Grid
+from tally.sheets.grid import Grid, Rows
 
 _NOBODY = ("无", "(无)")
 _FEW = 3  # candidates, all of whom an elector may well oppose; ballots, all of which may be blank

@@ -8,7 +8,7 @@ import numpy as np
 
 from tally.ballots.ballot_columns import with_void
 from tally.ballots.ballot_rows import blank_between
-from tally.ballots.foot import Rows, above_foot
+from tally.ballots.foot import above_foot
 from tally.ballots.form_headings import AFTER_A_NUMBER, UNANSWERED, question_number
 from tally.ballots.layouts.arranging import Matrix, Places
 from tally.ballots.layouts.forms.questions import BEFORE_A_NAME, Question
@@ -29,7 +29,7 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, error, info, warning
 from tally.domain.regex import regex
 from tally.names.normalise import find_person
-from tally.sheets.grid import Codes, Grid
+from tally.sheets.grid import Codes, Grid, Rows
 
 _TICKED = frozenset({"1", "TRUE", "√", "是", "选中", "已选", "已选中", "YES", "Y", "选"})
 _UNTICKED = frozenset({"", "0", "FALSE", "否", "未选", "未选中", "NO", "N", "不选", *UNANSWERED, "-"})

@@ -6,13 +6,12 @@ from collections.abc import Iterable, Iterator, Mapping
 
 import numpy as np
 
-from tally.ballots.foot import Rows
 from tally.ballots.layouts.lists.listed_names import parted
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
 from tally.names.normalise import find_person
-from tally.sheets.grid import Grid
+from tally.sheets.grid import Grid, Rows
 
 _FIGURE = regex(r"\s*[(（]?(\d{1,3})(?:\s*[)）.．:：]|\s)\s*(\D+)")
 _NAMED = 3  # cells

@@ -9,14 +9,13 @@ from itertools import pairwise, product
 import numpy as np
 
 from tally.ballots.ballot_numbers import in_short
-from tally.ballots.foot import Rows
 from tally.ballots.layouts.lists.listed_names import ABSTAINED, parted
 from tally.domain.election import Contest
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
 from tally.names.normalise import find_person, name_key
-from tally.sheets.grid import Grid
+from tally.sheets.grid import Grid, Rows
 
 LOOK_THEM_UP = say("对照这几张选票；录错的改正，没有错的不用改")
 _NUMBERED = regex(r"(?<!\d)(\d{1,2})[.．、号 ]?([^\d.．、号 ]\D{0,30})")

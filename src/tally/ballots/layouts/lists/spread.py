@@ -11,7 +11,7 @@ import numpy.typing as npt
 from tally.ballots.ballot_columns import OF_VALIDITY, REMARK_HEADING, is_of_the_row, with_void
 from tally.ballots.ballot_numbers import unlike_numbers
 from tally.ballots.ballot_rows import blank_between, empty_row, untyped_ballot
-from tally.ballots.foot import Rows, above_foot, ballots_above
+from tally.ballots.foot import above_foot, ballots_above
 from tally.ballots.heading_words import SIGN, WRITE_IN
 from tally.ballots.headings import is_write_in
 from tally.ballots.layouts.arranging import Matrix
@@ -33,7 +33,7 @@ from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, info, warning
 from tally.names.normalise import name_key
-from tally.sheets.grid import Grid
+from tally.sheets.grid import Grid, Rows
 
 Flags = npt.NDArray[np.bool_]
 

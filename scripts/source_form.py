@@ -15,11 +15,22 @@ from tally.rules.explanations import explained
 
 ROOT = Path(__file__).parents[1]
 SOURCE = ROOT / "src" / "tally"
-DECIDING = ("canvass", "decide", "doubt_bounds", "doubtful", "identities", "kernel", "rulings", "stages", "writeins")
+DECIDING = (
+    "canvass",
+    "decide",
+    "doubt_bounds",
+    "doubtful",
+    "identities",
+    "kernel",
+    "outcome_problems",
+    "rulings",
+    "stages",
+    "writeins",
+)
 """The modules of the count that decide something; of the rules all do. The others only read, search and keep."""
 
 NUMBERS = {
-    "counting/canvass.py": {3: "ballots, or one in ten, from which", 10: "the seats are asked about"},
+    "counting/outcome_problems.py": {3: "ballots, or one in ten, from which", 10: "the seats are asked about"},
     "counting/kernel.py": {2: "a column", 3: "a column", 4: "figures a candidate has", 17: "a shift", 256: "one byte"},
     "counting/doubtful.py": {3: "the marks that a ruling may name"},
     "counting/odd_rulings.py": {4: "rows above the ballots in a sheet"},

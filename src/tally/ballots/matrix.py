@@ -15,9 +15,9 @@ from tally.ballots.ballot_columns import BALLOT_COLUMNS
 from tally.ballots.ballot_numbers import check_numbers
 from tally.ballots.ballot_rows import ballot_rows, empty_rows, unmarked_rows, without_number
 from tally.ballots.doubtful_signs import doubtful_signs
-from tally.ballots.foot import ballots_above, unlabelled_sums
 from tally.ballots.heading_words import SIGN, WRITE_IN
 from tally.ballots.headings import Headings, read_headings
+from tally.ballots.headings_astray import ballots_above
 from tally.ballots.heaps.equal_ballots import row_of_each_ballot, several_in_one, with_equal_ballots
 from tally.ballots.heaps.repeated_signs import repeated_signs
 from tally.ballots.other_signs import foreign_beside_names, foreign_signs, often, unread_marks
@@ -27,6 +27,7 @@ from tally.ballots.singled_out import columns_put_out, greyed_reasons
 from tally.ballots.sums_beside import sums_that_differ
 from tally.ballots.suspicion import struck_beside, suspicious
 from tally.ballots.team_column import teams_of
+from tally.ballots.total_rows import unlabelled_sums
 from tally.ballots.traces.filled_down import MOST, told_of_filling
 from tally.ballots.traces.number_order import put_back, said_by_number
 from tally.ballots.traces.skipped_cells import behind_two_signs, skipped_cells

@@ -14,12 +14,12 @@ from itertools import chain, islice
 import numpy as np
 import numpy.typing as npt
 
-from tally.ballots.foot import is_called_total
 from tally.ballots.layouts.arranging import cut
 from tally.ballots.layouts.layout import WITHIN, Setting, stands
 from tally.ballots.layouts.tallies.tally_blocks import Block, blocks_of
 from tally.ballots.notes.unused_text import lines_read
 from tally.ballots.remarks import Pile
+from tally.ballots.total_rows import is_called_total
 from tally.ballots.which_layout import parts_of
 from tally.domain.election import Contest
 from tally.domain.legend import WORDS, fold

@@ -14,11 +14,11 @@ import numpy as np
 import numpy.typing as npt
 
 from tally.ballots.ballot_columns import TO_VOID
-from tally.ballots.foot import is_called_total
 from tally.ballots.heading_words import folded
 from tally.ballots.headings import Headings
 from tally.ballots.other_team import ANOTHER_BOX, are_other_teams, not_added, teams_named
 from tally.ballots.row_sums import is_row_sum
+from tally.ballots.total_rows import is_called_total
 from tally.domain.ballot import Batch, Choice
 from tally.domain.legend import Mark
 from tally.domain.message import say

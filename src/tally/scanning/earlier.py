@@ -9,10 +9,10 @@ from itertools import chain, count
 from pathlib import Path
 
 from tally.ballots.ballot_numbers import in_short
-from tally.ballots.foot import is_called_total
 from tally.ballots.heading_words import COVER, NEVER_READ
 from tally.ballots.rulings.rulings_file import FILE, open_lines, read_rulings
 from tally.ballots.rulings.rulings_file import SHEET as RULINGS
+from tally.ballots.total_rows import is_called_total
 from tally.ballots.which_sheets import SCANNED_PAGES
 from tally.counting.twice.scanned_twice import of_workbook
 from tally.documents.entries.ballot_sheets import sheet_title

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from tally.ballots.foot import CHECK_OF_TOTALS, is_called_total
 from tally.ballots.heading_words import folded
 from tally.ballots.layouts.layout import kind_of
 from tally.ballots.remarks import Cell
+from tally.ballots.total_rows import CHECK_OF_TOTALS, is_called_total
 from tally.domain.regex import regex
 from tally.names.titles import is_likely_name
 from tally.sheets.annotations import is_result, is_total

@@ -31,9 +31,9 @@ from tally.ballots.by_hand.results import (
     of_a_third_team,
     teams_among,
 )
-from tally.ballots.foot import is_called_total
 from tally.ballots.other_team import not_added, not_counted, teams_named
 from tally.ballots.remarks import Pile
+from tally.ballots.total_rows import is_called_total
 from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile, Count, Tallied
 from tally.domain.election import Contest, Election

@@ -6,9 +6,9 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 
 from tally.ballots.by_hand.labels import VOTES
-from tally.ballots.foot import is_called_total
 from tally.ballots.heading_words import WRITE_IN, folded
 from tally.ballots.remarks import Pile
+from tally.ballots.total_rows import is_called_total
 from tally.domain.ballot import Choice
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning

@@ -9,9 +9,10 @@ import numpy as np
 
 from tally.ballots.ballot_columns import BALLOT_COLUMNS
 from tally.ballots.ballot_numbers import in_short, number_key, unlike_numbers
-from tally.ballots.foot import above_foot, ballots_above
+from tally.ballots.foot import above_foot
 from tally.ballots.heading_words import WRITE_IN, folded
 from tally.ballots.headings import double_column, unheaded
+from tally.ballots.headings_astray import ballots_above
 from tally.ballots.layouts.arranging import Matrix, spread
 from tally.ballots.layouts.forms.numbering import rival_numbers
 from tally.ballots.layouts.layout import (

@@ -6,9 +6,10 @@ from collections.abc import Sequence
 
 import numpy as np
 
-from tally.ballots.foot import above_foot, ballots_above
+from tally.ballots.foot import above_foot
 from tally.ballots.heading_words import COUNTING, folded
 from tally.ballots.headings import unheaded
+from tally.ballots.headings_astray import ballots_above
 from tally.ballots.layouts.arranging import Matrix
 from tally.ballots.layouts.layout import (
     Part,

@@ -8,9 +8,10 @@ import numpy as np
 import numpy.typing as npt
 
 from tally.ballots.ballot_columns import BALLOT_COLUMNS
-from tally.ballots.foot import ballots_above, is_note, without_foot
+from tally.ballots.foot import without_foot
 from tally.ballots.heading_words import folded
 from tally.ballots.headings import heading_above, unheaded, without_column
+from tally.ballots.headings_astray import ballots_above
 from tally.ballots.layouts.arranging import Matrix, cut, turned
 from tally.ballots.layouts.layout import (
     ABSTAIN,
@@ -29,6 +30,7 @@ from tally.ballots.layouts.three_headings import (
     Lines,
     heading_lines,
 )
+from tally.ballots.remark_rows import is_note
 from tally.ballots.singled_out import names_put_out
 from tally.ballots.suspicion import each, suspicious
 from tally.domain.election import Contest

@@ -11,7 +11,6 @@ import numpy as np
 from tally.ballots.about_candidates import PERSONAL
 from tally.ballots.ballot_columns import SURE_TIMES
 from tally.ballots.ballot_numbers import number_key
-from tally.ballots.foot import is_labelled, is_note
 from tally.ballots.heading_words import COUNTING, folded
 from tally.ballots.headings import is_write_in, not_used
 from tally.ballots.layouts.arranging import cut, turned
@@ -25,6 +24,7 @@ from tally.ballots.layouts.layout import (
 )
 from tally.ballots.layouts.table import DOWN, best_line
 from tally.ballots.layouts.three_headings import ANSWERS
+from tally.ballots.remark_rows import is_labelled, is_note
 from tally.ballots.suspicion import each
 from tally.ballots.unfollowed.unread_words import not_followed
 from tally.domain.election import Contest

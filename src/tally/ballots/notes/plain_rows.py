@@ -9,9 +9,9 @@ from itertools import compress
 
 import numpy as np
 
-from tally.ballots.foot import is_called_total
 from tally.ballots.layouts.layout import kind_of
 from tally.ballots.layouts.tallies.number_labels import is_label
+from tally.ballots.total_rows import is_called_total
 from tally.ballots.weighty_words import weight
 from tally.domain.regex import regex
 from tally.names.normalise import name_key

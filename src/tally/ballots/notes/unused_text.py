@@ -10,7 +10,6 @@ import numpy as np
 
 from tally.ballots.answers.senders import TOOK
 from tally.ballots.ballot_columns import REMARK_HEADING
-from tally.ballots.foot import is_called_total
 from tally.ballots.form_headings import ACCOUNT
 from tally.ballots.heading_words import HINTS, NEVER_READ, folded
 from tally.ballots.headings import is_write_in
@@ -21,6 +20,7 @@ from tally.ballots.layouts.three_headings import heading_lines
 from tally.ballots.notes.unused import KEPT, Unused, as_notes, both_ends, quoted_line, texts_of
 from tally.ballots.remarks import BLANK_BALLOT, Pile
 from tally.ballots.rulings.rulings_file import COLUMNS, PICTURE
+from tally.ballots.total_rows import is_called_total
 from tally.ballots.unfollowed.routine_words import ON_THE_FORM
 from tally.ballots.weighty_words import UNDOES, weight
 from tally.domain.regex import regex

@@ -11,9 +11,10 @@ import numpy.typing as npt
 from tally.ballots.ballot_columns import OF_VALIDITY, REMARK_HEADING, is_of_the_row, with_void
 from tally.ballots.ballot_numbers import unlike_numbers
 from tally.ballots.ballot_rows import blank_between, empty_row, untyped_ballot
-from tally.ballots.foot import above_foot, ballots_above
+from tally.ballots.foot import above_foot
 from tally.ballots.heading_words import SIGN, WRITE_IN
 from tally.ballots.headings import is_write_in
+from tally.ballots.headings_astray import ballots_above
 from tally.ballots.layouts.arranging import Matrix
 from tally.ballots.layouts.layout import (
     ABSTAIN,

@@ -61,13 +61,20 @@ def test_a_sample_that_did_not_pass(town: Path) -> None:
     count(town, typed)
     assert tally("audit", "--seed", SEED, cwd=town).status == 0
     assert audit(town, papers) == 1
-    for command in (("report", "--format", "txt"), ("verify",), ("count", "ballots.xlsx")):
+    for command in (("report", "--format", "txt"), ("verify",), ("check", "--after"), ("count", "ballots.xlsx")):
         assert "抽样核对时有" in tally(*command, cwd=town).err
     assert audit(town, typed) == 0  # it was the sample that was mistyped
     assert "T648" not in tally("verify", cwd=town).err
     assert audit(town, papers) == 1
     assert "T648" not in count(town, papers)
     assert tally("journal", "--check", cwd=town).status == 0
+
+
+def test_rules_are_checked_on_a_count_whose_ballots_were_corrected(town: Path) -> None:
+    count(town, papers := box(44, 40))
+    assert "T698" not in tally("check", cwd=town).err
+    type_in(town / "ballots.xlsx", exchanged(papers, 4))
+    assert ["T698" in tally("check", *when, cwd=town).err for when in ([], ["--after"], ["--before"])] == [1, 1, 0]
 
 
 def test_a_second_entry_on_a_stick_was_refused(town: Path) -> None:

@@ -38,6 +38,7 @@ def command(
     from tally.folder.location import find_election
     from tally.folder.set_apart import gone_by_the_list
     from tally.handover.election_papers import vote_on_method
+    from tally.records.afterwards.after_the_count import ballots_changed
     from tally.records.atomic import SEAL
     from tally.records.beside.other_candidates import margin_in_doubt
     from tally.records.printed.printed_method import printed_method
@@ -49,6 +50,8 @@ def command(
     console.tell((*read.remarks, *margin_in_doubt(read), *gone_by_the_list(read)))
     book = rule_book(read)
     record = None if before and not after else _record(read.folder, asked=after)
+    if record is not None:  # else 符合 would be said of a count that no longer stands
+        console.tell(ballots_changed(record, read.folder))
     sealed = (read.folder / "out" / SEAL).is_file()
     out = read.folder / "out"
     method = printed_method(out, vote_on_method(out, read.title, read.date.isoformat()))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Callable
 from pathlib import Path
 
@@ -126,6 +127,24 @@ def test_a_footnote_on_the_roster(
         setattr(cell, *dress or ())
     book.save(roster)
     assert ("钱夏至当选；名册里还写着" in tally("count", "ballots.xlsx", cwd=tmp_path).err) == said
+
+
+@pytest.mark.parametrize(
+    ("others", "own", "elected"),
+    [("正式代表", "正式代表", True), ("正式", "预备", False), ("中共正式党员", "中共预备党员", False)],
+)
+def test_a_status_by_its_other_names(tmp_path: Path, others: str, own: str, elected: bool) -> None:
+    rows = [[name, own if name == "钱夏至" else others] for name in (*ELECTORS, *["高芒种"] * (not elected))]
+    a_workbook(a_whole_folder(tmp_path, WRITTEN_IN) / "roster.xlsx", {"名册": [["姓名", "身份"], *rows]})
+    run = tally("count", "ballots.xlsx", "--json", cwd=tmp_path)
+    assert ("钱夏至" in str(json.loads(run.out)["contests"][0]["outcome"]["elected"])) == elected
+
+
+def test_an_observer_on_the_roster_is_not_told_to_pass_for_a_member(tmp_path: Path) -> None:
+    rows = [*([name, "正式代表"] for name in ELECTORS), ["高芒种", "列席代表"]]
+    a_workbook(a_folder(tmp_path) / "roster.xlsx", {"名册": [["姓名", "身份"], *rows]})
+    run = tally("verify-margin", cwd=tmp_path)
+    assert (warned(run), "删去这一行" in run.err, "可以填" in run.err) == (["T270"], True, False)
 
 
 def test_a_roster_that_is_not_read_rightly_has_one_message(tmp_path: Path) -> None:

@@ -49,6 +49,10 @@ COLUMNS: Sequence[Column] = (
     Column("in_towns", ("乡镇工作年限", "在本乡镇年限", "years in towns")),
 )
 PARTY_STATUSES = ("正式党员", "预备党员")
+_OTHERWISE_CALLED = {  # only a full member can be a delegate; 中共党员 may be either, and is asked about
+    **dict.fromkeys(("正式", "正式代表", "中共正式党员"), PARTY_STATUSES[0]),
+    **dict.fromkeys(("预备", "中共预备党员"), PARTY_STATUSES[1]),
+}
 MEASURES = frozenset({"留党察看", "留置", "逮捕", "警告", "严重警告", "撤销党内职务"})
 _NAMED = 5  # people in one message
 _NO_MEASURE = frozenset({"无", "没有", "否", "无处分", "/", "-", "—", "——", "none"})
@@ -102,6 +106,8 @@ def read_roster(
         name, notes = normalise(row["name"]), (*around, *own)
         if row["measure"] in _NO_MEASURE:
             row = replace(row, values=row.values | {"measure": ""})
+        if book.party and row["status"] in _OTHERWISE_CALLED:
+            row = replace(row, values=row.values | {"status": _OTHERWISE_CALLED[row["status"]]})
         problems += _unknown_words(table, row, book)
         notes += (name.note,) if speaks_against(name.note) or not describes(name.note) else ()
         notes = (*sorted(filter(puts_in_doubt, notes), key=denies, reverse=True),)
@@ -171,12 +177,15 @@ def _unknown_words(table: Table, row: Row, book: RuleBook) -> list[Problem]:
     problems = []
     known = PARTY_STATUSES if book.party else book.standing_statuses
     if row["status"] and row["status"] not in known:
+        remedy = say("可以填：{known}", known=known)
+        if row["status"].startswith(("列席", "特邀")):
+            remedy = say("列席、特邀的人不投票，也不算在应到人数里：从名册里删去这一行")
         problems.append(
             error(
                 "T270",
                 table.place(row.number, row.columns["status"]),
                 say("不认识的身份“{status}”", status=row["status"]),
-                say("可以填：{known}", known=known),
+                remedy,
                 "E1",
             )
         )

@@ -7,7 +7,7 @@ from collections.abc import Collection, Sequence
 import numpy as np
 import numpy.typing as npt
 
-from tally.ballots.other_signs import often
+from tally.ballots.foreign_signs import often
 from tally.domain.election import Method
 from tally.domain.legend import FAMILIES, WORDS, Mark, fold
 from tally.domain.message import say

@@ -15,12 +15,12 @@ from tally.ballots.ballot_columns import BALLOT_COLUMNS
 from tally.ballots.ballot_numbers import check_numbers
 from tally.ballots.ballot_rows import ballot_rows, empty_rows, unmarked_rows, without_number
 from tally.ballots.doubtful_signs import doubtful_signs
+from tally.ballots.foreign_signs import foreign_beside_names, foreign_signs, often
 from tally.ballots.heading_words import SIGN, WRITE_IN
 from tally.ballots.headings import Headings, read_headings
 from tally.ballots.headings_astray import ballots_above
 from tally.ballots.heaps.equal_ballots import row_of_each_ballot, several_in_one, with_equal_ballots
 from tally.ballots.heaps.repeated_signs import repeated_signs
-from tally.ballots.other_signs import foreign_beside_names, foreign_signs, often, unread_marks
 from tally.ballots.remarks import Pile
 from tally.ballots.seen_otherwise import seen_otherwise
 from tally.ballots.singled_out import columns_put_out, greyed_reasons
@@ -33,6 +33,7 @@ from tally.ballots.traces.number_order import put_back, said_by_number
 from tally.ballots.traces.skipped_cells import behind_two_signs, skipped_cells
 from tally.ballots.traces.untouched_rows import approving_unticked, untouched_rows, without_idle_signs, without_nobodies
 from tally.ballots.traces.untyped_column import told_of_untyped
+from tally.ballots.unread_marks import unread_marks
 from tally.ballots.unsigned_names import unprovided
 from tally.ballots.written_cells import against_remarks, filled, read_void, read_write_ins, unread_cells
 from tally.domain.ballot import Batch

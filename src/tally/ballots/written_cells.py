@@ -18,9 +18,9 @@ from tally.ballots.ballot_columns import BALLOT_COLUMNS
 from tally.ballots.bracketed import NAME_AS_MEANT
 from tally.ballots.headings import Headings
 from tally.ballots.of_one_name import counted_as_one, taken_for_the_candidate
-from tally.ballots.other_signs import unread_marks
 from tally.ballots.remarks import says_blank
 from tally.ballots.suspicion import LISTED_AT_MOST, each
+from tally.ballots.unread_marks import unread_marks
 from tally.ballots.unsigned_names import without_signs
 from tally.domain.ballot import VOID_REASONS, Choice, Marks, VoidReason, WriteIn
 from tally.domain.election import Contest, Method

@@ -50,6 +50,7 @@ def command(
     from tally.folder.location import find_election
     from tally.handover.sealing import seal_election
     from tally.records import seal
+    from tally.records.signature import private_key
 
     path = find_election(election)
     folder = path.parent / "out"
@@ -59,7 +60,7 @@ def command(
         kept = seal.reopen(folder, by.strip(), reason.strip())
         console.note(say("已启封；原来的清单保留为 {path}", path=kept))
     else:
-        private = seal.private_key(Path(key)) if key else None
+        private = private_key(Path(key)) if key else None
         sealed = seal_election(folder, path, console.language, private)
         figures = sealed.figures
         console.tell(sealed.remarks)

@@ -33,17 +33,16 @@ from tally.records.seal import (
     ELECTION,
     RUNS,
     SAMPLE,
-    SUFFIX,
     elections_below,
     files_beside,
     made_files,
     read_manifest,
     reopenings,
-    signature_problems,
 )
 from tally.records.sealed.cut_short import CUT_SHORT, is_cut_short
 from tally.records.sealed.later_votes import votes_after
 from tally.records.sealed.unsealed import unsealed, written_elsewhere
+from tally.records.signature import SUFFIX, signature_problems
 from tally.records.store import ENTRIES, FILE, REPLACED, SCANS, STARTER, read_record
 from tally.sheets.shown.appearance import but_for, in_words, misleads, new_in
 from tally.sheets.workbook import TABLES

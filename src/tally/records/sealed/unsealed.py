@@ -16,7 +16,8 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, info, place
 from tally.records import journal
 from tally.records.atomic import WRITING
-from tally.records.seal import ELECTION, SUFFIX, files_beside, made_files, own_files
+from tally.records.seal import ELECTION, files_beside, made_files, own_files
+from tally.records.signature import SUFFIX
 
 _ROUTINE = ("verified", "reported", "prepared")  # what follows a seal in due course
 _TOKEN = re.compile(r"[\w.:+/-]*", re.ASCII)  # a key, a code, a time, a version

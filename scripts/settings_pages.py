@@ -22,7 +22,8 @@ from tally.messages import translator
 from tally.rules.book import RuleBook
 from tally.rules.opinion import Opinion
 from tally.settings.keys import Key, choices_of, is_table, keys_of, reads_itself
-from tally.settings.reader import MOST, expected
+from tally.settings.reader import MOST
+from tally.settings.value_types import expected
 
 FILES: Mapping[str, Any] = {
     "election.toml": ElectionFile,

@@ -4,19 +4,13 @@ from __future__ import annotations
 
 import datetime
 import json
-import re
-import tomllib
-import unicodedata
-from collections.abc import Callable, Iterable, Mapping, Sequence
-from contextlib import suppress
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from difflib import get_close_matches
 from enum import Enum
-from functools import cache
 from typing import Any, get_args, get_origin
 
 from tally.domain.message import NOTHING, Message, say
-from tally.domain.moment import Moment
 from tally.domain.numerals import number_in_words, ordinal
 from tally.domain.problem import Problem, error, place, warning
 from tally.domain.regex import regex
@@ -24,33 +18,22 @@ from tally.domain.setting import Setting
 from tally.settings.keys import UNREAD, Key, choices_of, is_table, keys_of, reads_itself, sections_with
 from tally.settings.misplaced import merely_misplaced
 from tally.settings.said_once import plain_path
+from tally.settings.value_types import (
+    EARLIEST,
+    LATEST,
+    as_meant,
+    as_shown,
+    day_in_digits,
+    expected,
+    is_of,
+    no_digits,
+    the_one_like,
+    unquoted,
+)
 
 MOST = 2_000_000_000
-EARLIEST, LATEST = 1949, 2199
-
-# type → whether a value is of it, and how people are told what was expected
-TYPES: Mapping[Any, tuple[Callable[[Any], bool], Message]] = {
-    object: (lambda value: True, say("值")),
-    str: (lambda value: isinstance(value, str), say("文字（写在引号里）")),
-    int: (lambda value: type(value) is int, say("整数")),
-    int | str: (lambda value: type(value) in (int, str), say("整数或文字")),
-    bool: (lambda value: isinstance(value, bool), say("true 或 false")),
-    dict: (lambda value: isinstance(value, dict), say("一节（[名称] 或 {{键 = 值}}）")),
-    datetime.date: (lambda value: type(value) is datetime.date, say("日期（如 2026-11-20，不加引号）")),
-    Moment: (
-        lambda value: isinstance(value, datetime.date),
-        say("日期，或日期和时间（如 2026-11-20 或 2026-11-20T14:00:00，不加引号）"),
-    ),
-}
-LISTS: Mapping[Any, Message] = {
-    str: say('文字的列表（如 ["甲", "乙"]）'),
-    int: say("整数的列表（如 [2026, 2027]）"),
-    dict: say("若干节（[[名称]]）"),
-    datetime.date: say("日期的列表（如 [2026-10-01, 2026-10-02]）"),
-}
 _ANSWERS = {"赞成": "approve", "弃权": "abstain"}  # 无效 may be said of a name or of its whole ballot
 _WRONG = object()
-_LONGEST = 200  # characters of a text that may have been meant as another kind of value
 _NOBODY = regex(r"(?is).?|\W*|暂?[无没].*|待定|no(ne)?|.*\s.*")  # or not for certain one person
 _BETWEEN_NAMES = regex("[、，,;；](?![^（(]*[）)])|”\\s*“")
 
@@ -179,9 +162,9 @@ class Reader:
         if written == UNREAD or key.type is object:
             return _WRONG if written == UNREAD else written
         written = self._as_intended(key, written, path)
-        if not _is_of(key.type, written):
-            meant = _as_meant(name := path.rpartition(".")[2], key.type, written)
-            found, remedy = say("这里写的是 {value}", value=_shown(written)), meant or _no_digits(key.type, written)
+        if not is_of(key.type, written):
+            meant = as_meant(name := path.rpartition(".")[2], key.type, written)
+            found, remedy = say("这里写的是 {value}", value=as_shown(written)), meant or no_digits(key.type, written)
             if meant and isinstance(written, str) and key.type is not bool:  # there the spelling may be wrong too
                 found = say("{line} 多了引号", line=f'{name} = "{written}"')
             self.add("T105", path, found, remedy or say("应为{expected}", expected=expected(key.type)))
@@ -203,7 +186,7 @@ class Reader:
             alone = isinstance(written, str) and not _NOBODY.fullmatch(written)
             certain = all(name.endswith(key.setting.ending) for name in people)  # 副书记、镇长 is one person's
             if certain and all(isinstance(text, str) for text in texts) and (alone or people != texts):
-                self.read_as(path, _shown(written), json.dumps(people, ensure_ascii=False))
+                self.read_as(path, as_shown(written), json.dumps(people, ensure_ascii=False))
                 return people
         if isinstance(written, dict) and get_origin(key.type) is tuple and is_table(get_args(key.type)[0]):
             self.read_as(path, f"[{path}]", f"[[{path}]]")
@@ -211,13 +194,13 @@ class Reader:
         if key.type is int and isinstance(written, str) and (number := number_in_words(written)):
             self.read_as(path, written, str(number))
             return number
-        quoted = isinstance(written, str) and not _is_of(key.type, written)
+        quoted = isinstance(written, str) and not is_of(key.type, written)
         in_words = key.type is datetime.date and not str(written).isascii()  # "2026年12月19日"
         quoted = quoted and (plain_path(path) in self.mistyped or in_words)
-        if quoted and (value := _unquoted(written)) != UNREAD and _is_of(key.type, value):
-            self.read_as(path, f'"{written}"', _shown(value))
+        if quoted and (value := unquoted(written)) != UNREAD and is_of(key.type, value):
+            self.read_as(path, f'"{written}"', as_shown(value))
             return value
-        if key.type is datetime.date and (day := _day_in_digits(written)):
+        if key.type is datetime.date and (day := day_in_digits(written)):
             self.read_as(path, str(written), day.isoformat())
             return day
         if key.setting.nth and type(written) is int and 0 < written < 100:
@@ -231,7 +214,7 @@ class Reader:
         alike = None if written in known else the_one_like(word, known)
         if alike is None:
             return written
-        self.read_as(path, _shown(written), _shown(alike))
+        self.read_as(path, as_shown(written), as_shown(alike))
         return alike
 
     def read_as(self, path: str, written: str, meant: str) -> None:
@@ -263,13 +246,13 @@ class Reader:
                 if key.setting.meaning
                 else NOTHING
             )
-            self.add("T106", path, say("不能是“{value}”", value=_shown(written)), remedy)
+            self.add("T106", path, say("不能是“{value}”", value=as_shown(written)), remedy)
         elif key.type is int and not key.setting.least <= written <= MOST:
             remedy = say("应为 {least} 到 {most} 之间的整数", least=key.setting.least, most=MOST)
             self.add("T107", path, say("{value} 超出范围", value=written), remedy)
         elif isinstance(written, datetime.date) and not EARLIEST <= written.year <= LATEST:
             remedy = say("应为 {earliest} 到 {latest} 年之间的日期", earliest=EARLIEST, latest=LATEST)
-            self.add("T107", path, say("{value} 超出范围", value=_shown(written)), remedy)
+            self.add("T107", path, say("{value} 超出范围", value=as_shown(written)), remedy)
         elif isinstance(written, str) and key.required and not key.setting.blank and not written.strip():
             self.add("T104", path, say("“{key}”是空的", key=path.rpartition(".")[2]), say("请填写"))
         elif reads_itself(key.type):
@@ -277,86 +260,6 @@ class Reader:
         else:
             return key.type(written) if _is_enumeration(key.type) else written
         return _WRONG
-
-
-def the_one_like(written: object, known: Sequence[Any]) -> Any:
-    """Return the one word that differs from what was written only in width, capitals or dashes; None where none does.
-
-    >>> the_one_like("Leaders–First", ("leaders-first", "strokes")), the_one_like("Ｌ1", ("L1", "L2"))
-    ('leaders-first', 'L1')
-    """
-    alike = [word for word in known if isinstance(written, str) and _plain_word(str(word)) == _plain_word(written)]
-    return alike[0] if len(alike) == 1 else None
-
-
-def _plain_word(text: str) -> str:
-    return re.sub(r"[\s_‐–—−-]+", "-", unicodedata.normalize("NFKC", text).strip()).casefold()
-
-
-def _unquoted(text: str) -> Any:
-    """Return what a text would mean without its quotation marks, `UNREAD` where that is not certain."""
-    from tally.settings.mistyped import mended
-
-    if not text.isprintable() or len(text) > _LONGEST:
-        return UNREAD
-    return tomllib.loads(mended(f"value = {text}")[0]).get("value", UNREAD)
-
-
-def _as_meant(name: str, kind: Any, written: object) -> Message | None:
-    """Return the line that would be right where only quotation marks are too many or missing, else None."""
-    value: Any = None
-    if isinstance(written, str):
-        value = _unquoted(written)
-    elif kind is str and not isinstance(written, list | dict):
-        value = str(written)
-    if value == UNREAD or isinstance(value, str) != (kind is str) or not _is_of(kind, value):
-        return None
-    return say("写成：{meant}", meant=f"{name} = {_shown(value) if kind is not str else json.dumps(value)}")
-
-
-def _no_digits(kind: Any, written: object) -> Message | None:
-    """Name what stands in a number that begins with digits: a letter O looks like a nought."""
-    other = re.match(r"\d+\s*(\D.{0,19})", written) if kind is int and isinstance(written, str) else None
-    return say("应为整数，“{text}”不是数字；说明写在 # 后面", text=other[1]) if other else None
-
-
-def _is_of(kind: Any, written: object) -> bool:
-    """Whether a value is of a type, in a list each item; what it may say is another question."""
-    if written == UNREAD:
-        return True
-    if reads_itself(kind):
-        return kind.read(written) is not None
-    if get_origin(kind) in (tuple, frozenset):
-        return isinstance(written, list) and all(_is_of(get_args(kind)[0], item) for item in written)
-    return TYPES[_plain(kind)][0](written)
-
-
-@cache
-def _plain(kind: Any) -> Any:
-    """Return the type among `TYPES` that values are written in."""
-    if is_table(kind) or get_origin(kind) is Mapping:
-        return dict
-    known = choices_of(kind)
-    return type(known[0]) if known else kind
-
-
-def expected(kind: Any) -> Message:
-    """Return how people are told what to write for a type."""
-    if reads_itself(kind):
-        told: Message = kind.EXPECTED
-        return told
-    if get_origin(kind) in (tuple, frozenset):
-        return LISTS[_plain(get_args(kind)[0])]
-    known = choices_of(kind)
-    return say("{words} 之一", words=known) if known else TYPES[_plain(kind)][1]
-
-
-def _day_in_digits(written: object) -> datetime.date | None:
-    """Return the day that eight digits stand for: 20261219."""
-    with suppress(ValueError):
-        if type(written) is int and EARLIEST <= written // 10_000 <= LATEST:
-            return datetime.date(written // 10_000, written // 100 % 100, written % 100)
-    return None
 
 
 def _is_enumeration(kind: Any) -> bool:
@@ -390,9 +293,3 @@ def nth(name: str, number: int, item: Mapping[str, Any]) -> str:
     """
     label = item.get("id")
     return f"{name}[{number}] ({label})" if isinstance(label, str) else f"{name}[{number}]"
-
-
-def _shown(value: object) -> str:
-    plain = not isinstance(value, bool | list)
-    text = str(value) if plain else json.dumps(value, ensure_ascii=False, default=str)
-    return text if len(text) <= 40 else text[:39] + "…"

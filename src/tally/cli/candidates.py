@@ -60,6 +60,6 @@ def _column_order(election: Election, ballots: list[str] | None) -> tuple[Proble
     paths = ballots or ([str(usual)] if usual.is_file() else [])
     if not paths:
         return ()
-    from tally.ballots.inspection.files_seen import column_order_problems
+    from tally.ballots.inspection.column_order import column_order_problems
 
     return column_order_problems(election, paths)

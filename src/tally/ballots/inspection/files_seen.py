@@ -1,26 +1,21 @@
-"""What an unknown file holds: sheet by sheet the layout, the columns, the ballots, the signs, what was skipped.
-
-The order of an entry sheet's columns (录入表的列序) beside that on the ballot: typists read from left to right.
-"""
+"""What an unknown file holds: sheet by sheet the layout, the columns, the ballots, the signs, what was skipped."""
 
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import field, replace
-from itertools import pairwise, takewhile
+from itertools import takewhile
 from pathlib import Path
 
 import numpy as np
 
-from tally.ballots.ballot_file import read_ballot_file
 from tally.ballots.ballot_sheet import setting_of
 from tally.ballots.columnar.column_grid import as_grid
 from tally.ballots.diagnosis.first_cause import traced
 from tally.ballots.diagnosis.shared_rows import of_its_contest
 from tally.ballots.exports.profiled import recognised
 from tally.ballots.exports.ranked import PROFILE, people_of_ranks
-from tally.ballots.files.paths import find_ballot_files
 from tally.ballots.guessing.contests import guess_contests, seats_said
 from tally.ballots.guessing.people import may_be_person
 from tally.ballots.guessing.tables import first_of_figures
@@ -43,7 +38,7 @@ from tally.domain.election import Contest, Election, Method
 from tally.domain.frozen import frozen
 from tally.domain.legend import Legend, fold
 from tally.domain.message import Message, say
-from tally.domain.problem import Problem, Problems, place, refuse, warning
+from tally.domain.problem import Problem, Problems, place, refuse
 from tally.sheets.formats.stored import StoredWorkbook
 from tally.sheets.grid import Grid, Texts
 from tally.sheets.parquet import COLUMNAR, ColumnFile, sha256_of
@@ -320,32 +315,3 @@ def _columns(batch: Batch, grid: Grid, contest: Contest) -> tuple[tuple[str, str
         row, at = grid.origin.cell(0, column) if grid.origin is not None else (heading, column)
         places.append((names.get(key, key), address(row, at)))
     return tuple(places)
-
-
-def column_order_problems(election: Election, paths: Sequence[str]) -> tuple[Problem, ...]:
-    """Return a warning for each neighbour on the ballot whose column stands before the one of the name above it (T219).
-
-    The count reads columns by their headings in any order; people mistype in them. A sheet that is refused is left to
-    `tally count`, which says why. T350 a path without ballot files.
-    """
-    targets, problems = find_ballot_files(election, paths)
-    piles = [pile for target in targets for pile in read_ballot_file(election, target).piles]
-    found = [
-        problem
-        for pile in piles
-        if isinstance(pile, Batch)
-        for problem in _out_of_order(pile, election.contest(pile.contest))
-    ]
-    return (*problems, *found)
-
-
-def _out_of_order(pile: Batch, contest: Contest) -> Iterator[Problem]:
-    for before, candidate in pairwise(contest.candidates):
-        first, second = pile.columns.get(before.key), pile.columns.get(candidate.key)
-        if first is not None and second is not None and first > second:
-            yield warning(
-                "T219",
-                pile.name,
-                say("“{before}”一列在“{name}”之后，与选票的顺序不同", before=before.name, name=candidate.name),
-                say("按选票的顺序调整列，免得录入时错列；计票不受影响"),
-            )

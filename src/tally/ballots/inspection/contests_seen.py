@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import combinations
@@ -9,7 +10,7 @@ from pathlib import PurePath
 
 from tally.ballots.guessing.people import candidates_named
 from tally.ballots.inspection.files_seen import FileSeen, PartSeen
-from tally.ballots.layouts.office_titles import office_in
+from tally.ballots.layouts.office_titles import committees_in, office_in
 from tally.ballots.layouts.tallies.team_names import is_sum, sums_up
 from tally.ballots.other_team import teams_named
 from tally.domain.frozen import frozen
@@ -43,7 +44,7 @@ class ContestSeen:
     """One contest as all the files have it: its office, the candidates in the order of the headings, its ballots.
 
     `seats` is how many a ballot may choose, 0 where the files do not say; `teams` have a sheet each; `piles` are where
-    the ballots stand, and how many in each place.
+    the ballots stand, and how many in each place. The office is `by_title` where the sheets are called after none.
     """
 
     id: str
@@ -53,6 +54,7 @@ class ContestSeen:
     seats: int = 0
     teams: int = 0
     piles: tuple[tuple[str, int], ...] = ()
+    by_title: bool = False
 
     @property
     def kind(self) -> Kind:
@@ -73,7 +75,7 @@ class ContestSeen:
         """Whether these may be the candidates of both committees: each has an odd number of seats, so both together
         an even one, and the sheet is called after neither."""
         neither = ("党委" in self.office) == ("纪委" in self.office) and "代表" not in self.office
-        return seats >= _FEWEST_OF_BOTH and not seats % 2 and neither and self.is_of_people
+        return seats >= _FEWEST_OF_BOTH and not seats % 2 and (neither or self.by_title) and self.is_of_people
 
     def most_seats(self, book: RuleBook) -> int:
         """Return the greatest number of seats for which there are enough candidates (M1); 1 at least."""
@@ -106,8 +108,9 @@ def offices_without_ballots(files: Sequence[FileSeen]) -> list[str]:
 
 def _of_the_vote(file: FileSeen) -> list[PartSeen]:
     """Return a file's parts but for other lists with ticks, and sums of its ballots; alone, either is all there is."""
+    by_names = any(office_in(sheet.name) for sheet in file.sheets)  # the count then goes by these, and not by titles
     found = [
-        (sheet.name, replace(part, place=place(file.shown, sheet.name)))
+        (sheet.name, replace(part, place=place(file.shown, sheet.name), titled="" if by_names else part.titled))
         for sheet in file.sheets
         for part in sheet.parts
         if part.ballots
@@ -153,10 +156,26 @@ def contests_seen(parts: Sequence[PartSeen]) -> tuple[ContestSeen, ...]:
         alike = (office for office, theirs in offices.items() if _mostly_the_same(part.candidates, theirs))
         office = part.office if part.office in offices else next(alike, None) or _office(part, found)
         found.setdefault(office, []).append(part)
-    return tuple(
+    contests = [
         _together(f"c{number}", _for_all_teams(office, found), found[office])
         for number, office in enumerate(found, start=1)
-    )
+    ]
+    return tuple(_as_titled(contests, [*found.values()]))
+
+
+def _as_titled(contests: Sequence[ContestSeen], parts: Sequence[Sequence[PartSeen]]) -> Iterator[ContestSeen]:
+    """Call a contest as its titles do, where its sheets (Sheet1, 一组) name no committee and no other has that one.
+
+    Not where people stand in several contests: there only the sheet's name tells whose a ballot is.
+    """
+    titles = ["、".join({part.titled for part in own} - {""}) for own in parts]
+    named = [committees_in(contest.office + title) for contest, title in zip(contests, titles, strict=True)]
+    people = Counter(name_key(name) for contest in contests for name in contest.candidates)
+    for contest, title, own in zip(contests, titles, named, strict=True):
+        unnamed = not committees_in(contest.office) and (not contest.names_an_office or contest.office[:2] == "委员")
+        apart = all(people[name_key(name)] == 1 for name in contest.candidates)
+        alone = apart and sum(bool(own & other) for other in named) == 1
+        yield replace(contest, office=title, by_title=True) if unnamed and office_in(title) and alone else contest
 
 
 def _called_alike(parts: Sequence[PartSeen]) -> Iterator[PartSeen]:

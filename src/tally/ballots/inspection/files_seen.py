@@ -26,6 +26,7 @@ from tally.ballots.layouts.arranging import within
 from tally.ballots.layouts.layout import ABSTAIN, Part, Setting, is_of
 from tally.ballots.layouts.like_figures import like_figures
 from tally.ballots.layouts.lists.listed_names import ALL, EXCEPT
+from tally.ballots.layouts.office_titles import office_above
 from tally.ballots.layouts.tallies.tally_sheet import without_sums
 from tally.ballots.matrix import read_matrix
 from tally.ballots.other_sheets import like_ballots
@@ -76,6 +77,7 @@ class PartSeen:
     added: tuple[str, ...] = ()  # whose columns look like those of people written in
     apart: tuple[tuple[str, Message], ...] = ()  # whose headings are unlike the others', and how
     by_exception: bool = False
+    titled: str = ""  # the committee that the sheet's title names
     place: str = ""
 
 
@@ -228,6 +230,7 @@ def _guessed(seen: PartSeen, part: Part, sheet: Grid, seats: int | None) -> Part
         all_but = any(ALL.fullmatch(text) or EXCEPT.fullmatch(text) for text in map(str.strip, sheet.texts))
         opposed = "" in seen.signs and commonest in ("×", "不赞成", "反对")
         seen = replace(seen, by_exception=all_but or opposed)
+    seen = replace(seen, titled=office_above(sheet))
     return replace(seen, problems=problems, candidates=candidates, seats=seats, ordered=part.ordered)
 
 

@@ -21,6 +21,7 @@ _TITLE = regex(
 _CONGRESS = regex(r"^\w*(?:镇|乡|街道|大会|党代会|届)(?=[党纪])")
 _OF_THE_KIND = regex("(选票|选举)?(类别|种类|类型)|票[种别]")
 _LONGEST = 40  # characters
+_TITLE_ROWS = 3
 
 
 @frozen
@@ -48,6 +49,13 @@ def office_in(title: str) -> str:
     office = _bare(title) if "委" in title else ""
     office = office if title.strip().endswith("委") else _CONGRESS.sub("", office)  # 样板镇党委 signs a sheet
     return office if re.fullmatch(OFFICE, office) else ""
+
+
+def office_above(grid: Grid) -> str:
+    """Return the office that the title of a sheet names (样板镇纪委委员选举计票表); "" where it names none or both."""
+    texts = [text for row in range(min(_TITLE_ROWS, grid.rows)) for text in grid.row_texts(row) if "委" in text]
+    named = {office_in(text).removesuffix("委员") for text in texts if not text.strip().endswith("委")} - {""}
+    return f"{min(named)}委员" if len(named) == len(committees_in(" ".join(texts))) == 1 else ""
 
 
 def committees_in(text: str) -> set[str]:

@@ -43,8 +43,26 @@ def sheet(title: str, people: tuple[str, ...], ballots: tuple[str, ...] = ONE, f
         ),
         ({"纪委委员": sheet("党委委员选票", DISCIPLINE)}, [("纪委委员", "JW", 5)]),
         ({"Sheet1": sheet("样板镇党委", DISCIPLINE)}, [("Sheet1", "DW", 5)]),
+        ({"Sheet1": [["附件1"], *sheet("样板镇纪委委员选举计票表", DISCIPLINE)]}, [("纪委委员", "JW", 5)]),
+        ({"Sheet1": [["党委、纪委换届选举"], *sheet("纪委委员选票", DISCIPLINE)]}, [("Sheet1", "DW", 5)]),
+        (
+            {"Sheet1": sheet("纪委委员选票", DISCIPLINE), "党委委员": sheet("党委委员选票", PARTY, OTHER)},
+            [("Sheet1", "DW", 5), ("党委委员", "DW", 4)],
+        ),
     ],
-    ids=["alone", "short", "both", "teams", "title copied", "one in both", "the name first", "a letterhead"],
+    ids=[
+        "alone",
+        "short",
+        "both",
+        "teams",
+        "title copied",
+        "one in both",
+        "the name first",
+        "a letterhead",
+        "second row",
+        "two titles",
+        "another sheet named",
+    ],
 )
 def test_the_office_is_the_titles(
     sheets: dict[str, list[list[object]]], offices: list[tuple[str, str, int]], tmp_path: Path
@@ -59,8 +77,7 @@ def test_the_office_is_the_titles(
     assert ("职务暂照表名" in made.out + made.err) == offices[0][0].startswith("Sheet")
 
 
-def test_a_title_of_one_committee_does_not_vouch_for_a_sheet_with_both(tmp_path: Path) -> None:
-    a_workbook(
-        tmp_path / "票.xlsx", {"Sheet1": sheet("党委委员选票", PARTY + DISCIPLINE, tuple(one * 2 for one in ONE))}
-    )
-    assert "T125" in tally("count", "票.xlsx", "--seats", 6, cwd=tmp_path).err
+@pytest.mark.parametrize(("name", "asked"), [("Sheet1", True), ("党委委员", False)])
+def test_a_title_of_one_committee_does_not_vouch_for_a_sheet_with_both(name: str, asked: bool, tmp_path: Path) -> None:
+    a_workbook(tmp_path / "票.xlsx", {name: sheet("党委委员选票", PARTY + DISCIPLINE, tuple(one * 2 for one in ONE))})
+    assert ("T125" in tally("count", "票.xlsx", "--seats", 6, cwd=tmp_path).err) == asked

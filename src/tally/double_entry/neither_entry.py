@@ -12,10 +12,10 @@ from tally.ballots.heading_words import SIGN
 from tally.counting.canvass import ranked_people
 from tally.counting.kernel import count
 from tally.domain.ballot import Batch
-from tally.domain.count import AnyPile, ahead
+from tally.domain.count import AnyPile, Count, ahead
 from tally.domain.election import Contest, Election, Method
 from tally.domain.legend import Mark, fold, read_mark
-from tally.domain.message import say
+from tally.domain.message import Message, say
 from tally.domain.problem import Problem, warning
 from tally.double_entry.difference import Difference, Found
 from tally.double_entry.entry import Entry, Typed
@@ -100,26 +100,31 @@ def all_for_one(
     entries: Sequence[Entry],
     election: Election,
 ) -> Iterator[Problem]:
-    """Warn where several ballots or figures are all settled for one typist, and the other's elect others (T883)."""
+    """Warn where several ballots or figures are all settled for one typist, and the other's may elect others (T883)."""
     numbers = [*dict.fromkeys(found.first.number for found in differences if isinstance(found.first, Typed))]
     # A column of the sheet may have been pasted into 核定.
     sides = {{one.a: "甲", one.b: "乙"}.get(text := settled[id(one)], text) for one in differences}
     figures = sum(isinstance(found.first, Team) for found in differences)
-    if max(len(numbers), figures) >= _DRAGGED and sides in ({"甲"}, {"乙"}):
-        one, other = (_elected(election, contest, entry.piles(contest)) for entry in entries)
-        if (names := _named(contest, one ^ other)) and figures:
-            said = say(
-                "{count}处差异都核定为{side}，这关系到{names}是否当选", count=figures, side=min(sides), names=names
-            )
-            yield warning("T883", contest.office, said, say("核定是拖下来的，对照签了字的计票单再填；对照过的，不用改"))
-        elif names:
-            said = say(
-                "票号{numbers}都核定为{side}，这关系到{names}是否当选",
-                numbers=in_short(numbers),
-                side=min(sides),
-                names=names,
-            )
-            yield warning("T883", contest.office, said, say("核定是拖下来的，逐张对照原票再填；逐张看过的，不用改"))
+    if max(len(numbers), figures) < _DRAGGED or sides not in ({"甲"}, {"乙"}):
+        return
+    if (stake := _between(entries, contest, election)) and figures:
+        said = say("{count}处差异都核定为{side}，{stake}", count=figures, side=min(sides), stake=stake)
+        yield warning("T883", contest.office, said, say("核定是拖下来的，对照签了字的计票单再填；对照过的，不用改"))
+    elif stake:
+        said = say("票号{numbers}都核定为{side}，{stake}", numbers=in_short(numbers), side=min(sides), stake=stake)
+        yield warning("T883", contest.office, said, say("核定是拖下来的，逐张对照原票再填；逐张看过的，不用改"))
+
+
+def _between(entries: Sequence[Entry], contest: Contest, election: Election) -> Message | None:
+    """Say what depends on which entry is right. Of one team's ballots nobody knows yet whom they elect."""
+    counts = [_counted(election, contest, entry.piles(contest)) for entry in entries]
+    cast = contest.issued or election.attendance.present or 0
+    if 10 * max(one.ballots for one in counts) < 9 * cast:
+        one, other = (_votes(election, contest, some).items() for some in counts)
+        names = _named(contest, {who for who, _ in one ^ other})
+        return say("{names}的得票因此不同；这里只是一部分选票，看不出是否关系到当选", names=names) if names else None
+    first, second = (_elected(election, contest, entry.piles(contest)) for entry in entries)
+    return say("这关系到{names}是否当选", names=_named(contest, first ^ second)) if first != second else None
 
 
 def elects_as_neither(
@@ -138,9 +143,17 @@ def elects_as_neither(
 
 def _elected(election: Election, contest: Contest, batches: Sequence[AnyPile]) -> set[int | str]:
     """Return whom some piles elect before any ruling."""
-    first, *rest = (count(batch, contest, election.method, election.roster) for batch in batches)
-    votes = {one.person: one.approve for one in ranked_people(election, contest, sum(rest, first))}
+    votes = _votes(election, contest, _counted(election, contest, batches))
     return ahead(votes, contest.seats, CutOff.of(election, contest).need())
+
+
+def _counted(election: Election, contest: Contest, batches: Sequence[AnyPile]) -> Count:
+    first, *rest = (count(batch, contest, election.method, election.roster) for batch in batches)
+    return sum(rest, first)
+
+
+def _votes(election: Election, contest: Contest, counted: Count) -> dict[int | str, int]:
+    return {one.person: one.approve for one in ranked_people(election, contest, counted)}
 
 
 def _named(contest: Contest, people: set[int | str]) -> tuple[str, ...]:

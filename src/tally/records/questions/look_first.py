@@ -86,8 +86,16 @@ def shared_by_typists(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Mes
     yield from _order_of_the_paper(canvass)
     for result in canvass.results:
         yield from islice(chain(equal_piles(canvass, result, said), two_camps(canvass, result, said)), 1)
+        yield from _of_the_signed_sheet(canvass, result, said)
         yield from _left_out(result)
     yield from _contrary_ballots(canvass)
+
+
+def _of_the_signed_sheet(canvass: Canvass, result: ContestResult, said: Sequence[Problem]) -> Iterator[Message]:
+    """Yield what may have been miscopied onto a tally sheet before it was signed, and so before it was typed."""
+    looks = chain(ranked_figures(result, listed=True), perhaps_miscopied(canvass, result, said))
+    for look in islice(looks, 1):
+        yield say("{look}两份录入照的是同一张计票单：要与唱票时画的“正”字对。", look=look)
 
 
 def _contrary_ballots(canvass: Canvass) -> Iterator[Message]:

@@ -13,7 +13,8 @@ from hypothesis import strategies as st
 from building import NAMES, a_folder
 from tally.ballots.text_blocks import is_long, read_text_blocks
 from tally.counting.cutting import Piece
-from tally.counting.pieces import PieceCount, count_piece, count_text
+from tally.counting.pieces import count_piece, count_text
+from tally.counting.pile_count import PieceCount
 from tally.domain.election import Election
 from tally.folder.election import read_election
 from tally.sheets import delimited

@@ -21,7 +21,7 @@ sys.path.insert(0, str(Path(__file__).parents[1]))
 from building import a_contest, an_election
 from tally.counting.kernel import count
 from tally.counting.patterns import patterns_of
-from tally.counting.pieces import PileCount
+from tally.counting.pile_count import PileCount
 from tally.counting.seen_numbers import Numbers
 from tally.counting.twice.piles_twice import ballots_given_twice
 from tally.domain.problem import Problem, errors_among

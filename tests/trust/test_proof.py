@@ -17,7 +17,7 @@ import tally as library
 from building import a_folder, a_workbook, ballot_rows, canvassed
 from office import needs_office, saved_as
 from tally.ballots.matrix import read_matrix
-from tally.documents.exports.proof import SUMMARY, proof_workbook
+from tally.documents.exports.proof_workbook import SUMMARY, proof_workbook
 from tally.records.record import make_record
 from tally.records.understood import piles_as_counted
 from tally.sheets.grid import grid_of_rows

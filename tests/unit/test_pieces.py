@@ -20,7 +20,8 @@ from tally.ballots.ballot_file import BallotFile
 from tally.ballots.columnar.column_file import Stretch
 from tally.counting import pieces as room
 from tally.counting.cutting import Piece, cut
-from tally.counting.pieces import PieceCount, PileCount, count_piece, count_text, joined
+from tally.counting.pieces import count_piece, count_text
+from tally.counting.pile_count import PieceCount, PileCount, joined
 from tally.counting.seen_numbers import Numbers
 from tally.domain.count import Tallied
 from tally.domain.election import Election, InputFile

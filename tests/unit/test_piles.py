@@ -15,8 +15,8 @@ from building import NAMES, a_contest, a_count, a_folder, a_workbook
 from tally.counting import duplicates
 from tally.counting import piles as room
 from tally.counting.engine import InThisProcess, Load
-from tally.counting.pieces import PileCount
 from tally.counting.pile_checks import wrong_sums
+from tally.counting.pile_count import PileCount
 from tally.counting.piles import Counted, Progress, Scope, read_piles, refuse_errors
 from tally.counting.seen_numbers import Numbers
 from tally.domain.election import Election

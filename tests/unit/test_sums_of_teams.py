@@ -7,7 +7,7 @@ from itertools import permutations
 import pytest
 
 from building import a_count
-from tally.counting.pieces import PileCount
+from tally.counting.pile_count import PileCount
 from tally.counting.seen_numbers import Numbers
 from tally.counting.twice.figures_twice import figures_given_twice
 

@@ -74,7 +74,7 @@ def command(
     from tally.records.sampling.audit import compare, plans
     from tally.records.sealed.later_votes import read_handed_on
     from tally.records.store import read_record
-    from tally.records.verifying.verify import election_of
+    from tally.records.verifying.named_inputs import election_of
     from tally.records.waiting import read_again
 
     path, given = find_record(record, election)

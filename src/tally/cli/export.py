@@ -46,7 +46,7 @@ def command(
     from tally.records.atomic import write_atomically
     from tally.records.publish import out_folder
     from tally.records.store import read_record
-    from tally.records.verifying.verify import election_of
+    from tally.records.verifying.named_inputs import election_of
     from tally.records.vote_chain import outdated_problems, seen_from
 
     path, given = find_record(record, election)

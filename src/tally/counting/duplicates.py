@@ -13,7 +13,7 @@ from tally.ballots.ballot_file import read_ballot_file
 from tally.ballots.ballot_numbers import number_key
 from tally.ballots.columnar.column_file import read_block, read_head
 from tally.counting.cutting import Piece
-from tally.counting.pieces import PileCount
+from tally.counting.pile_count import PileCount
 from tally.counting.seen_numbers import MOST_TEXTS, doubles, texts_in
 from tally.counting.shared_numbers import EACH_BY_ITSELF, NUMBERED_BEFOREHAND, number_twice, what_to_mend, within_heaps
 from tally.domain.ballot import Batch

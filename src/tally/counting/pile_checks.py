@@ -9,7 +9,7 @@ from tally.ballots.rulings.rulings_file import Rulings
 from tally.counting.cutting import Piece
 from tally.counting.duplicates import numbers_given_twice
 from tally.counting.identities import identity_problems
-from tally.counting.pieces import PileCount
+from tally.counting.pile_count import PileCount
 from tally.counting.rulings import not_once
 from tally.counting.rulings_astray import on_other_files
 from tally.counting.slips.unlike_rows import told_of_left

@@ -26,8 +26,9 @@ from tally.counting.canvass import Pile
 from tally.counting.cutting import Piece, cut
 from tally.counting.duplicates import cells_named_twice
 from tally.counting.engine import Engine, Load, here, run
-from tally.counting.pieces import PieceCount, PileCount, count_piece, joined
+from tally.counting.pieces import count_piece
 from tally.counting.pile_checks import each_ballot_once, incomplete, nothing_typed
+from tally.counting.pile_count import PieceCount, PileCount, joined
 from tally.counting.rulings import apply_rulings, is_ruled
 from tally.counting.shared_numbers import traced_to_the_form
 from tally.counting.twice.scanned_twice import scanned_twice

@@ -17,7 +17,7 @@ from pathlib import Path
 from platform import node
 
 from tally.counting.cutting import Piece
-from tally.counting.pieces import PieceCount
+from tally.counting.pile_count import PieceCount
 from tally.domain.election import InputFile
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error

@@ -14,7 +14,7 @@ from tally.ballots.by_hand.results import REMEDY, against_the_whole, all_approva
 from tally.ballots.by_hand.totals import of_no_ballots
 from tally.ballots.by_hand.which_ballots import other_statements
 from tally.ballots.notes.own_words import most_ballots
-from tally.counting.pieces import PieceCount, PileCount
+from tally.counting.pile_count import PieceCount, PileCount
 from tally.domain.count import Tallied
 from tally.domain.election import Contest, Election
 from tally.domain.message import say

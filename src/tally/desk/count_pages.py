@@ -40,7 +40,8 @@ from tally.records.questions.other_readings import printed_as_listed
 from tally.records.store import FILE as RECORD
 from tally.records.store import read_record
 from tally.records.typed_since import BALLOTS
-from tally.records.verifying.verify import located, recount
+from tally.records.verifying.named_inputs import located
+from tally.records.verifying.verify import recount
 from tally.records.vote_chain import outdated_problems
 
 if TYPE_CHECKING:

@@ -13,7 +13,8 @@ from tally.folder.previous import previous_of
 from tally.records.false_records import NOT_TO_BE_USED, TakenUp, false_records, is_beside, taken_up
 from tally.records.originals import laid_out
 from tally.records.store import FILE, read_record
-from tally.records.verifying.verify import election_of, verify
+from tally.records.verifying.named_inputs import election_of
+from tally.records.verifying.verify import verify
 from tally.records.vote_chain import OUT, seen_from, with_later
 
 Table = Mapping[str, Any]

@@ -19,6 +19,7 @@ from typing import Any, TypeVar
 from tally.ballots.ballot_columns import NUMBER_HEADING, VOID_HEADING
 from tally.ballots.which_sheets import no_such_sheet
 from tally.documents.exports import proof
+from tally.documents.exports.proof_workbook import proof_workbook
 from tally.domain.election import Election
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
@@ -130,7 +131,7 @@ def _then_and_now(record: Record, root: Path, out: Path) -> tuple[str, list[_Bal
         return listing[0], then, _of_list(understood.as_csv(election, piles), election)
     if (path := out / proof.FILE).is_file() and as_sealed(path):
         then = _of_proof(open_workbook(path, path.name))
-        again = proof.proof_workbook(election, record, _read(understood.piles_as_counted, election, record, then))
+        again = proof_workbook(election, record, _read(understood.piles_as_counted, election, record, then))
         return path.name, then, _of_proof(Spreadsheet(again, path.name, ""))
     return None
 

@@ -27,7 +27,7 @@ from tally.records.atomic import SEAL
 from tally.records.sealed.later_votes import counted_again_alike
 from tally.records.store import FILE, leads_out, read_record
 from tally.records.understood import single_ballots
-from tally.records.verifying.verify import ballot_files, input_problems, inputs_of, located
+from tally.records.verifying.named_inputs import ballot_files, input_problems, inputs_of, located
 
 UNDECIDED = "T830"  # a box of a scan that waits for a person: here it is listed, not refused
 

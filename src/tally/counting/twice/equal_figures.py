@@ -17,7 +17,7 @@ from math import comb, prod
 
 import numpy as np
 
-from tally.counting.pieces import PileCount
+from tally.counting.pile_count import PileCount
 from tally.counting.slips.exchanged import ONCE_IN, Team
 from tally.domain.count import CandidateCount, Count
 from tally.domain.legend import Mark

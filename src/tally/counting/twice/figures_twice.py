@@ -6,7 +6,7 @@ import re
 from collections.abc import Sequence
 from itertools import combinations
 
-from tally.counting.pieces import PileCount
+from tally.counting.pile_count import PileCount
 from tally.domain.count import Count
 from tally.domain.message import say
 from tally.domain.problem import Problem, error

@@ -13,7 +13,7 @@ from math import comb, prod
 import numpy as np
 
 from tally.ballots.traces.filled_down import in_heaps
-from tally.counting.pieces import PileCount
+from tally.counting.pile_count import PileCount
 from tally.domain.ballot import Marks
 from tally.domain.legend import Mark
 from tally.domain.message import say

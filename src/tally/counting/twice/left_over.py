@@ -14,7 +14,7 @@ from tally.ballots.ballot_columns import VOID_HEADING
 from tally.ballots.ballot_numbers import in_short
 from tally.ballots.heading_words import WRITE_IN
 from tally.counting.patterns import MARKS_KEPT, Beside
-from tally.counting.pieces import PileCount
+from tally.counting.pile_count import PileCount
 from tally.counting.slips.exchanged import ONCE_IN
 from tally.counting.twice.kept_crosses import told_of_kept_crosses
 from tally.domain.message import say

@@ -15,7 +15,7 @@ from tally.ballots.files.versions import called
 from tally.ballots.layouts.layout import is_of
 from tally.ballots.layouts.tallies.team_names import COUNTED_AGAIN
 from tally.ballots.other_team import A_PLACE, in_one_spelling, teams_named
-from tally.counting.pieces import PileCount
+from tally.counting.pile_count import PileCount
 from tally.counting.seen_numbers import doubles
 from tally.counting.twice.counted_again import is_nearer, of_one_size
 from tally.domain.election import Contest

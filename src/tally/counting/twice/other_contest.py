@@ -14,7 +14,7 @@ from math import prod
 
 import numpy as np
 
-from tally.counting.pieces import PileCount
+from tally.counting.pile_count import PileCount
 from tally.counting.slips.exchanged import ONCE_IN
 from tally.counting.twice.equal_figures import rarity
 from tally.domain.ballot import Marks

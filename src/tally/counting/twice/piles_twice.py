@@ -9,7 +9,7 @@ from dataclasses import replace
 from tally.ballots.layouts.layout import is_of
 from tally.ballots.traces.number_order import said_by_number
 from tally.counting.patterns import Order, Patterns
-from tally.counting.pieces import PileCount
+from tally.counting.pile_count import PileCount
 from tally.counting.twice.contained_copy import contained_copies
 from tally.counting.twice.copies import Copy, find_copies
 from tally.counting.twice.equal_figures import equal_figures, figures_of_a_stretch, mostly_equal, unchanged_copies

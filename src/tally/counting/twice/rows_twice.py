@@ -10,7 +10,7 @@ import numpy as np
 
 from tally.counting.heaps import are_stacked, beside_heaps
 from tally.counting.patterns import NO_PATTERNS, TOLD_BY, Order, order_of
-from tally.counting.pieces import PileCount
+from tally.counting.pile_count import PileCount
 from tally.counting.twice.likely_places import in_a_likely_place
 from tally.counting.twice.pasted_twice import (
     MOST,

@@ -12,7 +12,7 @@ from pathlib import Path
 
 from tally.ballots.ballot_columns import NUMBER_HEADING
 from tally.ballots.which_sheets import SCANNED_PAGES
-from tally.counting.pieces import PileCount
+from tally.counting.pile_count import PileCount
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning

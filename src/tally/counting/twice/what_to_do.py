@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Mapping
 
 from tally.counting.patterns import KEPT
-from tally.counting.pieces import PileCount
+from tally.counting.pile_count import PileCount
 from tally.counting.twice.copies import Copy
 from tally.counting.twice.rows_twice import Parts, with_distinct
 from tally.domain.election import Election

@@ -8,12 +8,13 @@ from pathlib import Path
 from typing import Any
 
 from tally.documents.exports import cast_vote_records, election_results, figures, proof
+from tally.documents.exports.proof_workbook import proof_workbook
 from tally.domain.problem import refuse
 from tally.folder.election import read_election
 from tally.records import understood
 from tally.records.as_recorded import as_recorded
 from tally.records.late_inputs import came_since
-from tally.records.verifying.verify import ballot_files
+from tally.records.verifying.named_inputs import ballot_files
 
 NAMES = {
     "sp1500-100": "election-results.json",
@@ -48,5 +49,5 @@ def exported(
             (NAMES["sp1500-103"], cast_vote_records.as_json(read, record, understood.single_ballots(piles), shuffle))
         )
     if "proof" in formats:
-        files.append((NAMES["proof"], proof.proof_workbook(read, record, piles)))
+        files.append((NAMES["proof"], proof_workbook(read, record, piles)))
     return files

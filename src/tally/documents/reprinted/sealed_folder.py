@@ -12,14 +12,8 @@ from dataclasses import replace
 from pathlib import Path
 
 from tally.documents.exports.proof import FILE as PROOF
-from tally.documents.exports.proof import (
-    SUMMARY,
-    changed_cells,
-    is_as_written,
-    is_filtered,
-    merely_added_to,
-    other_looks,
-)
+from tally.documents.exports.proof import changed_cells, is_as_written, is_filtered, merely_added_to, other_looks
+from tally.documents.exports.proof_workbook import SUMMARY
 from tally.documents.own_templates import FOLDER as TEMPLATES
 from tally.documents.reprinted.reprint import code_of
 from tally.documents.reprinted.sealed_earlier import SEALING, SEALING_FORMATS

@@ -14,7 +14,8 @@ from contextlib import suppress
 from tally.ballots.by_hand.totals import of_no_ballots
 from tally.ballots.columnar.column_grid import as_grid
 from tally.counting.cutting import Piece
-from tally.counting.pieces import PieceCount, count_piece
+from tally.counting.pieces import count_piece
+from tally.counting.pile_count import PieceCount
 from tally.domain.count import Tallied
 from tally.domain.election import Election
 from tally.domain.problem import Problem, Problems, Severity

@@ -9,7 +9,7 @@ from typing import Any
 
 from tally.ballots.other_team import are_other_teams, teams_named
 from tally.ballots.rulings.rulings_file import Rulings
-from tally.counting.pieces import PileCount
+from tally.counting.pile_count import PileCount
 from tally.counting.piles import Counted
 from tally.counting.seen_numbers import Numbers
 from tally.domain.ballot import Batch, VoidReason

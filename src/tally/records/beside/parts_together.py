@@ -7,7 +7,7 @@ from itertools import product
 from operator import attrgetter
 
 from tally.ballots.other_team import teams_named
-from tally.counting.pieces import PileCount
+from tally.counting.pile_count import PileCount
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.recorded import Record

@@ -9,7 +9,7 @@ from functools import cached_property
 from tally.ballots.other_team import are_other_teams
 from tally.counting.canvass import ranked_people
 from tally.counting.decide import decide
-from tally.counting.pieces import PileCount
+from tally.counting.pile_count import PileCount
 from tally.counting.piles import Counted, Scope, read_piles
 from tally.domain.count import AnyPile, Count
 from tally.domain.election import Election

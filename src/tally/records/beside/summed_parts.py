@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from itertools import chain, combinations, islice
 
 from tally.ballots.other_team import are_other_teams, teams_named
-from tally.counting.pieces import PileCount
+from tally.counting.pile_count import PileCount
 from tally.domain.election import Contest
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning

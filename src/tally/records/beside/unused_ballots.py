@@ -16,7 +16,7 @@ from tally.ballots.by_hand.figures import noted_for_each
 from tally.ballots.by_hand.which_ballots import other_result
 from tally.ballots.other_team import teams_named
 from tally.ballots.rulings.rulings_file import SHEETS, holds_rulings, read_rulings
-from tally.counting.pieces import PileCount
+from tally.counting.pile_count import PileCount
 from tally.counting.piles import Counted, Scope, read_piles
 from tally.counting.seen_numbers import doubles
 from tally.domain.count import AnyPile

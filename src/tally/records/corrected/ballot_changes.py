@@ -35,7 +35,7 @@ from tally.records.originals import laid_out
 from tally.records.resaved.saved_again import changed_since, dressed_since
 from tally.records.respelt import winners_respelt
 from tally.records.store import FILE, read_record
-from tally.records.verifying.verify import inputs_of
+from tally.records.verifying.named_inputs import inputs_of
 from tally.sheets.shown.appearance import misleads
 
 _IN_A_LINE, _ON_A_PAGE = 5, 20  # ballots

@@ -14,8 +14,8 @@ from tally.ballots.rulings.rulings_file import FILE, left_in_folder, read_ruling
 from tally.ballots.rulings.words_of_rulings import left_over
 from tally.counting.canvass import Canvass, canvass_counts, preconditions, void_before_counting
 from tally.counting.duplicates import cells_named_twice
-from tally.counting.pieces import PileCount
 from tally.counting.pile_checks import contests_without_piles, not_typed_over, wrong_sums
+from tally.counting.pile_count import PileCount
 from tally.counting.piles import as_pile, refuse_errors
 from tally.counting.rulings import is_ruled, not_once
 from tally.counting.rulings_astray import on_other_files

@@ -9,16 +9,10 @@ from dataclasses import asdict, field, replace
 from pathlib import Path, PurePosixPath
 from typing import Any
 
-import numpy as np
-
-from tally.counting.patterns import Order, Patterns
-from tally.counting.pieces import PileCount
+from tally.counting.pile_count import PileCount
 from tally.counting.piles import Counted
-from tally.counting.seen_numbers import Numbers
-from tally.counting.slips.why_withheld import Withheld
 from tally.domain.ballot import VoidReason
 from tally.domain.check_code import canonical, check_code, is_whole
-from tally.domain.count import CandidateCount, Count, Doubt
 from tally.domain.election import Election, InputFile
 from tally.domain.frozen import frozen
 from tally.domain.installed import PACKAGE
@@ -28,25 +22,13 @@ from tally.domain.ruling import ReadAs, Ruling
 from tally.names.namesakes import keys_meant
 from tally.records.places.hand_counts import HandCount, sent_along
 from tally.records.places.partial_form import PARTIAL, adds_up, fits
+from tally.records.places.sent_piles import filled_in, pile_as_sent, pile_received
 from tally.records.store import leads_out
 
 SCHEMA = 1
 OF_THE_PLACE = ("T122", "T279")  # of its settings and candidate list: those at the merge may be older
 SUFFIX = ".partial.json"
 WARNED = "warned"  # the one key outside the check code, which must stay when a stray file comes or goes
-_UNTOLD = {
-    "summed": {},
-    "teams": [],
-    "withheld": [],
-    "columns": [],
-    "approvals": "",
-    "numbered": "",
-    "uncrossed": 0,
-    "full": None,
-    "cells": None,
-    "notes": [],
-    "heaps": {},
-}
 
 
 @frozen
@@ -136,7 +118,7 @@ def make_partial(
             {
                 "id": contest_id,
                 "office": election.contest(contest_id).office,
-                "piles": [_pile(pile, rulings) for pile in piles],
+                "piles": [pile_as_sent(pile, rulings) for pile in piles],
             }
             for contest_id, piles in counted.piles.items()
         ],
@@ -195,7 +177,7 @@ def read_partial(path: Path) -> Partial:
             raise _refused(path, say("核验码与内容不符，文件被改动过"))
         for count in (values, *({**earlier, "check_code": ""} for earlier in values.pop("replaces", ()))):
             for contest in count["contests"]:  # of a place whose program did not tell these yet
-                contest["piles"] = [*map(_filled_in, contest["piles"])]
+                contest["piles"] = [*map(filled_in, contest["piles"])]
             for ruling in count["rulings"]:
                 ruling.setdefault("note", "")
             count["stated"] = asdict(Stated(places=[])) | count.get("stated", {})
@@ -209,89 +191,8 @@ def read_partial(path: Path) -> Partial:
         raise _refused(path, say("这不是 tally count --partial 写出的分计票结果")) from None
 
 
-def _filled_in(pile: dict[str, Any]) -> dict[str, Any]:
-    return _UNTOLD | pile | {"teams": [_UNTOLD | team for team in pile.get("teams", [])]}
-
-
 def _refused(path: Path, found: Message) -> Problems:
     return Problems([error("T627", path.name, found, say("向计票点要原文件，或在那里重新计票"))])
-
-
-def _pile(pile: PileCount, rulings: tuple[Ruling, ...]) -> dict[str, Any]:
-    count = pile.count
-    starts, stops = pile.numbers.runs
-    return {
-        "name": pile.name,
-        "ballots": pile.read,
-        "ballots_seen": pile.seen,
-        "team": pile.team,
-        "candidates": [
-            [candidate.approve, candidate.oppose, candidate.abstain, candidate.unclear]
-            for candidate in count.candidates
-        ],
-        "valid": count.valid,
-        "invalid": {reason.value: number for reason, number in count.invalid.items()},
-        "write_ins": dict(count.write_ins),
-        "spellings": dict(count.spellings),
-        "notes": sorted(map(list, count.notes)),
-        "doubt": {
-            "ballots": count.doubt.ballots,
-            "least": _pairs(count.doubt.least),
-            "most": _pairs(count.doubt.most),
-            "unnamed": count.doubt.unnamed,
-        },
-        "signs_folded": count.folded,
-        "numbers": [[a, b - 1] for a, b in zip(starts.tolist(), stops.tolist(), strict=True)],
-        "numbers_as_text": list(pile.numbers.texts),
-        **({"heaps": dict(pile.numbers.heaps)} if pile.numbers.heaps else {}),  # earlier programs refuse a new key
-        "patterns": pile.patterns.order.astype(">u4").tobytes().hex(),
-        "approvals": pile.patterns.approvals.astype(">u4").tobytes().hex(),
-        "numbered": pile.patterns.numbered.astype(">u4").tobytes().hex(),
-        "uncrossed": pile.patterns.uncrossed,
-        "cells": _cells(pile.patterns),
-        "groups": None if pile.patterns.groups is None else pile.patterns.groups.tolist(),
-        "rulings_used": [at for at, ruling in enumerate(rulings) if ruling in pile.used],
-        "withheld": [{**asdict(one), "why": int(one.why), "people": [*one.people]} for one in pile.withheld],
-        "columns": [*pile.columns],
-        "full": pile.full,
-        "summed": {team: [*votes] for team, votes in pile.summed.items()},
-        "teams": [_pile(team, rulings) for team in pile.teams] if pile.teams[1:] else [],
-    }
-
-
-def _cells(patterns: Patterns) -> dict[str, Any] | None:
-    """Return the single cells of the first ballots: by them a merge tells what a file kept from another place's."""
-    if patterns.marks is None or not patterns.marks.size:
-        return None
-    return {
-        "marks": ["".join(map(str, row)) for row in patterns.marks.tolist()],
-        "ends": patterns.ends.astype(">u4").tobytes().hex(),
-        "void": sorted(map(list, patterns.void)),
-        "written": sorted(map(list, patterns.written)),
-    }
-
-
-def _patterns(pile: dict[str, Any]) -> Patterns:
-    order, approvals, numbered = (_order(pile[key]) for key in ("patterns", "approvals", "numbered"))
-    groups = None if pile["groups"] is None else np.array(pile["groups"], dtype=np.int64)
-    found = Patterns(
-        pile["ballots"] if len(order) else 0, order, groups, approvals, pile["uncrossed"], numbered=numbered
-    )
-    if (cells := pile["cells"]) is None or not cells["marks"]:
-        return found
-    marks = np.array([[*map(int, row)] for row in cells["marks"]], dtype=np.uint8)[: len(pile["candidates"])]
-    void, written = (frozenset((at, what) for at, what in cells[key]) for key in ("void", "written"))
-    return replace(found, ends=_order(cells["ends"]), marks=marks, void=void, written=written)
-
-
-def _order(written: str) -> Order:
-    return np.frombuffer(bytes.fromhex(written), ">u4").astype(np.uint32)
-
-
-def _pairs(changes: Mapping[int | str, int]) -> list[list[int | str]]:
-    return sorted(
-        ([who, change] for who, change in changes.items()), key=lambda pair: (isinstance(pair[0], str), pair[0])
-    )
 
 
 def _partial(values: dict[str, Any], path: str) -> Partial:
@@ -300,7 +201,7 @@ def _partial(values: dict[str, Any], path: str) -> Partial:
         str(values["place"]),
         str(values["identity"]),
         {
-            str(contest["id"]): tuple(_pile_count(contest["id"], pile, rulings) for pile in contest["piles"])
+            str(contest["id"]): tuple(pile_received(contest["id"], pile, rulings) for pile in contest["piles"])
             for contest in values["contests"]
         },
         tuple(InputFile(**file) for file in values["inputs"]),
@@ -320,41 +221,6 @@ def _as_sent(ruling: Ruling) -> dict[str, Any]:
 
 def _ruling(values: dict[str, Any]) -> Ruling:
     return Ruling(**{**values, "read_as": ReadAs(values["read_as"]), "void": VoidReason(values["void"])})
-
-
-def _pile_count(contest: str, pile: dict[str, Any], rulings: tuple[Ruling, ...]) -> PileCount:
-    doubt = pile["doubt"]
-    count = Count(
-        contest,
-        tuple(CandidateCount(*figures) for figures in pile["candidates"]),
-        pile["valid"],
-        {VoidReason(reason): number for reason, number in pile["invalid"].items()},
-        pile["write_ins"],
-        pile["spellings"],
-        Doubt(doubt["ballots"], dict(doubt["least"]), dict(doubt["most"]), doubt["unnamed"]),
-        pile["signs_folded"],
-        frozenset((key, note) for key, note in pile["notes"]),
-    )
-    runs = np.array(pile["numbers"], dtype=np.int64).reshape(-1, 2)
-    texts, heaps = tuple(pile["numbers_as_text"]), tuple(pile["heaps"].items())
-    numbers = Numbers(starts=runs[:, 0], stops=runs[:, 1] + 1, texts=texts, heaps=heaps)
-    used = frozenset(rulings[at] for at in pile["rulings_used"])
-    return PileCount(
-        contest,
-        pile["name"],
-        count,
-        pile["ballots"],
-        numbers,
-        used,
-        seen=pile["ballots_seen"],
-        team=pile["team"],
-        patterns=_patterns(pile),
-        withheld=tuple(Withheld(one["why"], one["number"], (*one["people"],)) for one in pile["withheld"]),
-        columns=tuple(pile["columns"][: len(count.candidates)]),
-        full=pile["full"],
-        summed={team: tuple(votes) for team, votes in pile["summed"].items()},
-        teams=tuple(_pile_count(contest, team, rulings) for team in pile["teams"]),
-    )
 
 
 def remark_of(kept: Mapping[str, Any]) -> Problem:

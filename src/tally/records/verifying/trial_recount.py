@@ -20,7 +20,7 @@ from tally.records.as_recorded import as_recorded
 from tally.records.atomic import write_atomically
 from tally.records.publish import RECOUNT, recount_script
 from tally.records.store import FILE
-from tally.records.verifying.verify import ballot_files
+from tally.records.verifying.named_inputs import ballot_files
 
 
 def try_recount(election: Election, record: Mapping[str, Any], folder: Path) -> list[Problem]:

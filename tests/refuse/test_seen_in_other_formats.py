@@ -8,10 +8,12 @@ from struct import pack
 
 import pytest
 import xlwt
+from openpyxl import load_workbook
 
-from building import a_folder, ballot_rows
+from building import NAMES, a_folder, a_workbook, ballot_rows, edit_settings
+from office import needs_office, saved_as
 from refuse.sheets_of_other_formats import NAMESPACES, an_xls, ods_content, ods_row, write_ods
-from refuse.xlsb import Styled, an_xlsb, record
+from refuse.xlsb import Styled, an_xlsb, record, sheet_of, write_xlsb
 from running import Run, tally
 from tally.sheets.formats import xls
 from tally.sheets.formats.xls_looks import condition_of
@@ -150,3 +152,31 @@ def test_a_line_or_a_box_drawn_in_an_xls_and_no_comment_or_arrow(kind: int, shap
     records = [(0x0809, b""), (0x00EC, anchor), (0x005D, pack("<3H", 0x15, 18, kind)), (0x000A, b"")]
     sheet = b"".join(pack("<HH", code, len(body)) + body for code, body in records)
     assert xls._worksheet(sheet, 0).shapes == shapes
+
+
+def noughts_against(folder: Path) -> list[tuple[object, ...]]:
+    """Make a folder in which an empty cell approves and 0 opposes; return its ballots."""
+    edit_settings(a_folder(folder, present=4, extra='[input]\ntyped = { "0" = "×" }\n'), ('"L1"', '"L3"'))
+    marks = [["" if mark == "○" else 0 for mark in ballot] for ballot in FOUR]
+    return [("票号", *NAMES), *((at, *row) for at, row in enumerate(marks, start=1))]
+
+
+@pytest.mark.parametrize(("flags", "said"), [(0x3DC, 0), (0x3CC, 1)])
+def test_noughts_that_an_xlsb_does_not_show(flags: int, said: int, tmp_path: Path) -> None:
+    texts: list[str] = []
+    view = record(133) + record(137, pack("<H28x", flags)) + record(138) + record(134)
+    sheet = sheet_of(noughts_against(tmp_path), texts).replace(record(145), view + record(145), 1)
+    run = tally("count", write_xlsb(tmp_path / "ballots.xlsb", sheet, texts))
+    assert ("已写入" in run.err, run.err.count("不显示零值")) == (True, said), run.err
+
+
+@needs_office
+@pytest.mark.long
+@pytest.mark.parametrize("shown", [True, False])
+def test_noughts_that_an_ods_does_not_show(shown: bool, tmp_path: Path) -> None:
+    rows = noughts_against(folder := tmp_path / "town")
+    book = load_workbook(path := a_workbook(tmp_path / "typed.xlsx", {"党委委员": rows}))
+    book.worksheets[0].sheet_view.showZeros = shown
+    book.save(path)
+    run = tally("count", saved_as("ods", folder, path) / "typed.ods")
+    assert ("已写入" in run.err, run.err.count("不显示零值")) == (True, not shown), run.err

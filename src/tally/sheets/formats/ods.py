@@ -7,6 +7,7 @@ is read where it is judged. Nothing outside the file is opened; a DOCTYPE is ref
 from __future__ import annotations
 
 import re
+from contextlib import suppress
 from xml.parsers import expat
 
 from tally.domain.message import say
@@ -23,7 +24,9 @@ from tally.sheets.markup.sheet_scan import CHUNK
 from tally.sheets.table import Flaw
 
 CONTENT, STYLES, MANIFEST, TYPE = "content.xml", "styles.xml", "META-INF/manifest.xml", "mimetype"
-LARGEST_CONTENT = 512 << 20
+SETTINGS = "settings.xml"
+LARGEST_CONTENT, _SETTINGS_READ = 512 << 20, 1 << 20  # bytes
+_NO_NOUGHTS = regex(rb'name="ShowZeroValues"[^<>]{0,80}>false<')
 _SHORT = {
     "urn:oasis:names:tc:opendocument:xmlns:table:1.0": "table",
     "urn:oasis:names:tc:opendocument:xmlns:office:1.0": "office",
@@ -68,7 +71,17 @@ def read_opendocument(data: bytes, shown: str) -> list[StoredSheet]:
         raise archive.damaged(CONTENT) from None
     if not 0 < len(content.sheets) <= MOST_SHEETS:
         raise archive.refuse("T304", *NO_SHEETS)
+    hidden = _hides_noughts(archive)
+    for sheet in content.sheets:
+        sheet.scan.noughts_hidden = hidden
     return content.sheets
+
+
+def _hides_noughts(archive: Archive) -> bool:
+    """Whether the window is set to show 0 as an empty cell; in this format that holds for all sheets."""
+    with suppress(KeyError, *BROKEN), archive.stream(SETTINGS) as stream:
+        return _NO_NOUGHTS.search(stream.read(_SETTINGS_READ)) is not None
+    return False
 
 
 class _Content:

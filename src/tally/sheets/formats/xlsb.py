@@ -34,6 +34,7 @@ LAST_ROW, LAST_COLUMN = (1 << 20) - 1, (1 << 14) - 1
 ROW, BLANK, ERROR, ISST, FMLA_ERROR, COLUMN, SHEET, MERGED = 0, 1, 3, 7, 11, 60, 156, 176
 TEXT_ITEM, DATA, END_DATA, SIZE = 19, 145, 146, 148
 COMMENT, COMMENT_TEXT = 635, 637
+VIEW, SHOWS_NOUGHTS = 137, 0x10  # BrtBeginWsView and its fDspZeros, as [MS-XLSB] calls them
 TEXTS_INSIDE, FORMULAS, FIGURES = (6, 8), range(8, 12), (2, 5, 9)
 LENGTHS = {1: 8, 2: 12, 3: 9, 4: 9, 5: 16, 6: 12, 7: 12, 8: 12, 9: 16, 10: 9, 11: 9}  # of cells, the least of each
 
@@ -127,6 +128,8 @@ def scan_records(data: bytes, texts: int, looks: Looks) -> Scan:
             first, last, width = unpack_from("<3I", body)
             if body[16] & 1 or not width:
                 hidden |= (1 << (min(last, LAST_COLUMN) + 1)) - (1 << min(first, last, LAST_COLUMN))
+        elif kind == VIEW and body:
+            scan.noughts_hidden |= not body[0] & SHOWS_NOUGHTS
         elif kind == CONDITIONAL:
             scan.conditions += condition_of(body)
         elif inside and kind == ROW:

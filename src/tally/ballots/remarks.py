@@ -45,7 +45,7 @@ _BLANK = regex(
     r"(空白选票|空白票?|白票|空票|全部弃权|弃权票)([,，。;；、(（].*)?"
 )
 TELLING = "[废效算计除疑定复错漏重应改正选推]"  # no other text is worth a closer look
-_FLAWED = (
+FLAWED = (
     "[未没无]盖?公?章|非本次|重复|"
     "记号|破损|存疑|有疑|疑问|待[定裁查核]|问题票|涂改|[超多]选(?!题)|[看认]不清|辨认|^(更正|改正|要改|待改)$"
 )
@@ -259,7 +259,7 @@ def says_faulty(text: str) -> bool:
 def _void_list(grid: Grid, piles: Sequence[Pile]) -> list[Problem]:
     """Warn of nothing but numbers on a sheet, or under a title, that calls them void or mistyped (T885)."""
     words = [grid.texts[code] for code in grid.texts.words[1:3]]
-    titles = (text for text in (grid.sheet, *words) if says_void(text) or says_faulty(text) or re.search(_FLAWED, text))
+    titles = (text for text in (grid.sheet, *words) if says_void(text) or says_faulty(text) or re.search(FLAWED, text))
     title = next(titles, "")
     numbers = [text for text in grid.texts if text.isdecimal()] if title and len(words) < 2 else []
     counted = len(numbers) == 1 and re.search("[张票]数|数量", title)

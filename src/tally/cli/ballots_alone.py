@@ -21,6 +21,7 @@ if TYPE_CHECKING:
     from tally.domain.legend import Legend
     from tally.sheets.paths import SheetPath
 
+_BY_POSITION = ("matrix", "transposed", "three-columns", "side-by-side", "stacked")  # layouts with a line a candidate
 _PART_THEM = say("党委、纪委的候选人在一张表里的，分成两张工作表，叫“党委委员”“纪委委员”，--seats 各写一个数")
 
 
@@ -128,7 +129,13 @@ def ballots_alone(
         raise Problems([_other_signs(line, seats)])
     doubts = [one for contest in contests for one in unsure_people(contest, parts, line.paths[0])]
     election = trial_election(contests, seats, L1, None, date.today())
-    doubts += lists_beside((one.file for one in files if isinstance(one.file, Path)), election)
+    aside = ([sheet.name for sheet in file.sheets if not sheet.parts] for file in seen)
+    headed = {part.candidates for part in parts if part.layout in _BY_POSITION}
+    doubts += lists_beside(
+        {one.file: sheets for one, sheets in zip(files, aside, strict=True) if isinstance(one.file, Path)},
+        election,
+        [contest for contest, one in zip(election.contests, contests, strict=True) if one.candidates in headed],
+    )
     doubts = [*_taken_as_one(line, contests, seats), *doubts]
     inferred = [one for contest in contests for one in inferred_people(contest, parts)]
     return BallotsAlone(files, contests, seats, line.legend or "L1", legend, doubts, inferred)

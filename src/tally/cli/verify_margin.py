@@ -10,6 +10,7 @@ import typer
 from tally.cli.console import Console, ElectionPath, with_console
 from tally.cli.usage import MisuseError
 from tally.domain.message import NOTHING, Message, say
+from tally.domain.problem import warning
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -127,26 +128,44 @@ def _of_election(given: str | None, console: Console) -> list[Verdict]:
         waived = election.waived(margin.rule, contest.id) is not None
         required = surplus_is_required(book, election, contest)
         verdict, sentence = _verdict(contest.id, contest.office, margin, waived=waived, required=required)
-        verdicts.append((verdict, _with_names(sentence, contest)))
+        verdicts.append((verdict, _with_names(sentence, contest, election)))
     return verdicts
 
 
-def _with_names(sentence: Message, contest: Contest) -> Message:
-    """Name who was counted: any word may be a name, so only a reader sees that one of them is nobody."""
+def _with_names(sentence: Message, contest: Contest, election: Election) -> Message:
+    """Name who was counted: any word may be a name, so only a reader sees that one of them is nobody, or was left over
+    from the list above."""
     from tally.rules.candidate_surplus import still_standing
 
     names = tuple(who.name for who in still_standing(contest))
-    return (
-        say("{sentence}\n  算作候选人的：{names}", sentence=sentence, names=names) if len(names) <= _NAMED else sentence
-    )
+    if len(names) > _NAMED:
+        return sentence
+    sentence = say("{sentence}\n  算作候选人的：{names}", sentence=sentence, names=names)
+    for other in election.contests[: election.contests.index(contest)]:
+        keys = {who.key for who in still_standing(other)}
+        if both := tuple(who.name for who in still_standing(contest) if who.key in keys):
+            sentence = say(
+                "{sentence}\n  其中也是{office}候选人的：{names}", sentence=sentence, office=other.office, names=both
+            )
+    return sentence
 
 
 def _doubts(election: Election, book: RuleBook) -> Iterator[Problem]:
     """Yield what speaks against the list whose margin is proved: other files, the roster, the rules, a lock."""
     from tally.folder.set_apart import gone_by_the_list
+    from tally.records.beside.fewer_columns import fewer_columns
     from tally.records.beside.other_candidates import margin_in_doubt
+    from tally.rules.officers import officer_problems
 
-    yield from (*margin_in_doubt(election), *gone_by_the_list(election))
+    yield from [*margin_in_doubt(election), *gone_by_the_list(election)] or fewer_columns(election, book)
+    for problem, _ in officer_problems(book, election.officers, election.contests):  # perhaps only a signature
+        yield warning(
+            problem.code,
+            problem.place,
+            problem.found,
+            say("是名单下面的签名的，从名单里移走；否则{remedy}", remedy=problem.remedy),
+            problem.rule,
+        )
     if election.roster or election.unit.endswith((*book.not_for_units,)):  # another book asks another margin
         from tally.rules.checks.run import run
 

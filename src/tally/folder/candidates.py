@@ -22,7 +22,7 @@ from tally.folder.candidate_notes import doubting_notes, put_out_of_use
 from tally.folder.columns import Column, Row
 from tally.folder.odd_rows import after_the_end, headed_again, listed_twice, odd_rows, specimens, spelt_twice
 from tally.folder.people import read_people
-from tally.folder.serial_numbers import out_of_line, struck_numbers
+from tally.folder.serial_numbers import out_of_line, rearranged, struck_numbers
 from tally.names.misnomers import misnomers
 from tally.names.namesakes import told_apart
 from tally.names.normalise import normalise
@@ -74,11 +74,13 @@ COLUMNS: Sequence[Column] = (
 
 @frozen
 class CandidateList:
-    """The candidates in the order of the sheet, the cell each stands in, and everything to be said about them."""
+    """The candidates in the order of the sheet, the cell each stands in, and everything to be said about them;
+    `of_its_order` is said only where the ballot takes its order from the sheet."""
 
     candidates: tuple[Candidate, ...]
     places: tuple[str, ...]
     problems: tuple[Problem, ...]
+    of_its_order: tuple[Problem, ...]
 
 
 def read_candidates(table: Table, leaders: Sequence[str] = (), kind: Kind = Kind.DW) -> CandidateList:
@@ -121,7 +123,7 @@ def read_candidates(table: Table, leaders: Sequence[str] = (), kind: Kind = Kind
         found = say("名单里没有人拟任{posts}", posts=posts)
         remedy = say("在“拟任职务”一列填上，选票上才排在前面；不分先后的，从 election.toml 的 leaders 里删去")
         problems.append(warning("T263", place(table.file, table.sheet), found, remedy, "B3"))
-    return CandidateList(tuple(candidates), places, tuple(problems))
+    return CandidateList(tuple(candidates), places, tuple(problems), (*rearranged(table, rows),))
 
 
 def _of_the_other_body(table: Table, rows: Sequence[Row], kind: Kind) -> Iterator[Problem]:

@@ -210,7 +210,7 @@ def _candidates(
         return found.candidates
     people = tuple(replace(who, listed=at) for at, who in enumerate(found.candidates))
     order, problems = in_ballot_order(people, leaders, kind, method, strokes, found.places)
-    file.problems += problems
+    file.problems += (*problems, *(found.of_its_order if method.ballot_order == "given" else ()))
     return order
 
 

@@ -40,6 +40,24 @@ def out_of_line(table: Table, rows: Sequence[Row], said: set[int]) -> Iterator[P
             return
 
 
+def rearranged(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
+    """Warn of a list that has every 序号 once, but not in their order (T278): it was sorted after it was numbered."""
+    in_order = [str(at) for at in range(1, len(rows) + 1)]
+    for column in range(rows[0].columns["name"]) if rows else ():
+        numbers = [table.text(row.number, column).rstrip(".、") for row in rows]
+        serial = table.text(rows[0].number - 1, column).strip().casefold() in UNUSED
+        if serial and numbers != in_order and {*numbers} == {*in_order}:
+            row, number, due = next(one for one in zip(rows, numbers, in_order, strict=True) if one[1] != one[2])
+            found = say(
+                "{name}的序号是{number}，却排在第{nth}；选票的顺序照各行的先后",
+                name=row["name"],
+                number=number,
+                nth=due,
+            )
+            remedy = say("对照一张选票，把名单排成它的顺序，重编序号；已经录入的，看表头是不是跟着名单变过")
+            yield warning("T278", table.place(row.number, column), found, remedy)
+
+
 def _is_passed_over(numbers: Sequence[str], at: int) -> bool:
     """Whether the numbers go on round a row as if it were not there; one that was forgotten leaves a gap."""
     before, after = numbers[at - 1], "".join(numbers[at + 1 : at + 2])

@@ -9,7 +9,7 @@ from itertools import chain, pairwise
 
 import numpy as np
 
-from tally.ballots.answers.moments import HandedIn, is_the_day, moment_in
+from tally.ballots.answers.moments import PAUSE, HandedIn, is_the_day, moment_in, sitting
 from tally.ballots.answers.senders import COUNTING, ONCE, TOOK, accounts, of_nobody, own_codes
 from tally.ballots.answers.unfinished import never_handed_in
 from tally.ballots.form_headings import NUMBERED, noted_columns
@@ -22,7 +22,6 @@ from tally.sheets.grid import Grid
 
 _NAMED = 6  # rows
 _PASTED = 3  # times that follow each other a second time
-_PAUSE = 30  # minutes
 _VOTED_AT = "投票时间"  # a cover has that too, so it tells of no export
 _DAY = regex(r"(?:(20\d\d)[-/.年]|(?=\d\d?月))(\d\d?)[-/.月](\d\d?)(?!\d)")
 _TRIED = regex("(?i)(问卷|表单)?(预览|测试|试填|preview|test)(答卷|数据|提交|用户|账号|员)?[\\W_]*\\d*")
@@ -37,6 +36,7 @@ def doubtful_answers(grid: Grid, election: Election) -> list[Problem]:
     return [*_of_a_form(grid, election.roster or ())] or [
         *_before_the_vote(grid, election),
         *_entered_at_once(grid),
+        *_entered_early(grid),
         *_of_one_id(grid),
     ][:1]
 
@@ -70,6 +70,27 @@ def _entered_at_once(grid: Grid) -> Iterator[Problem]:
                 rows=tuple(map(grid.address, again[:_NAMED])),
             )
             yield warning("T886", grid.place(head, column), found, say("对照这几张选票；录错的改正，没有错的不用改"))
+
+
+def _entered_early(grid: Grid) -> Iterator[Problem]:
+    """Warn of a few rows that were typed on the same day, long before the box can have been opened. A box that came
+    late is typed late, so nothing is said of later ones."""
+    for head in grid.rows_with("录入时间".__eq__, HEADER_WITHIN, digits=False)[:1]:
+        column = grid.row_texts(head).index("录入时间")
+        texts = enumerate(grid.column_texts(column, head + 1), head + 1)
+        moments = {row: one for row, text in texts if (one := moment_in(text))}
+        if len({one.day for one in moments.values()}) == 1:
+            begun, _ = sitting(sorted(one.minute for one in moments.values()))
+            if rows := [row for row, one in moments.items() if one.minute < begun]:
+                found = say(
+                    "有{count}行的录入时间比其余的（{begun}起）早得多，像是试录时留下的，都已计入：{rows}",
+                    count=len(rows),
+                    begun="{}:{:02}".format(*divmod(begun, 60)),
+                    rows=tuple(map(grid.address, rows[:_NAMED])),
+                )
+                yield warning(
+                    "T886", grid.place(head, column), found, say("对照这几张选票；录错的改正，没有错的不用改")
+                )
 
 
 def _before_the_vote(grid: Grid, election: Election) -> Iterator[Problem]:
@@ -183,15 +204,12 @@ def _of_another_day(grid: Grid, column: int, moments: Mapping[int, HandedIn]) ->
 
 
 def _of_another_hour(grid: Grid, column: int, moments: Mapping[int, HandedIn]) -> Iterator[Problem]:
-    """Warn of a few answers before or after a pause that is longer than half an hour and than the vote itself."""
+    """Warn of a few answers long before or after the others."""
     minutes = {row: one.minute for row, one in moments.items()}
     if len(minutes) < 2:
         return
     times = sorted(minutes.values())
-    first, last = times[len(times) // 4], times[-1 - len(times) // 4]  # the middle half belongs to the vote
-    pause = max(_PAUSE, 2 * (last - first))
-    begun = max((later for one, later in pairwise(times) if later - one > pause and later <= first), default=times[0])
-    ended = min((one for one, later in pairwise(times) if later - one > pause and one >= last), default=times[-1])
+    begun, ended = sitting(times)
     if others := tuple(grid.address(row) for row in minutes if not begun <= minutes[row] <= ended):
         found = say(
             "有{count}行的提交时间与其余的（{begun}至{ended}）隔得很远，都已计入：{rows}",
@@ -208,7 +226,7 @@ def _of_another_hour(grid: Grid, column: int, moments: Mapping[int, HandedIn]) -
 def _of_two_sittings(grid: Grid, column: int, times: Sequence[int]) -> Iterator[Problem]:
     """Warn of such a pause in the midst of the answers: the form was used again, after a rehearsal or a first round."""
     pause, before = max((later - one, at) for at, (one, later) in enumerate(pairwise(times), 1))
-    if pause > max(_PAUSE, times[-1] - times[0] - pause):
+    if pause > max(PAUSE, times[-1] - times[0] - pause):
         found = say(
             "提交时间分成两段，前{first}行、后{then}行，相隔{minutes}分钟，都已计入：可能是两次投票",
             first=before,

@@ -3,11 +3,14 @@
 from __future__ import annotations
 
 from collections import Counter
+from collections.abc import Sequence
 from dataclasses import field
+from itertools import pairwise
 
 from tally.domain.frozen import frozen
 from tally.domain.regex import regex
 
+PAUSE, _LULL = 30, 10  # minutes: between two occasions, and the most within one short one
 _MOMENT = regex(r"(\d{1,4}(?:\D\d{1,4}){1,2})\D+(\d\d?):(\d\d)(:\d\d)?.*")
 _HALF = regex(r"(?i)(下午|晚上|pm)|上午|am")
 _FIGURES = regex(r"\d+")
@@ -38,6 +41,22 @@ def moment_in(text: str) -> HandedIn | None:
         hour = hour % 12 + 12 * bool(half[1])
     day = "-".join(figure.zfill(2) for figure in _FIGURES.findall(match[1]))
     return HandedIn(day, 60 * hour + int(match[3]), bool(match[4]), int((match[4] or ":0")[1:]))
+
+
+def sitting(times: Sequence[int]) -> tuple[int, int]:
+    """Return the first and last of some sorted minutes that belong to one occasion, as their middle half does.
+
+    It ends at a lull, if those beyond it reach further away than half an hour and than the occasion lasts.
+
+    >>> vote = [*range(600, 615)]
+    >>> sitting([525, 542, 553, 569, 582, *vote]), sitting([582, *vote, 630]), sitting([*vote, 630, 680])
+    ((600, 614), (582, 630), (600, 614))
+    """
+    first, last = times[len(times) // 4], times[-1 - len(times) // 4]
+    lulls = [(one, later) for one, later in pairwise(times) if later - one > max(_LULL, last - first)]
+    far = max(PAUSE, 2 * (last - first))
+    begun = max((later for _, later in lulls if times[0] + far < later <= first), default=times[0])
+    return begun, min((one for one, _ in lulls if last <= one < times[-1] - far), default=times[-1])
 
 
 def is_the_day(one: str, other: str) -> bool:

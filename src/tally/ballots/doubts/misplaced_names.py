@@ -46,6 +46,22 @@ def misplaced_names(grid: Grid, contest: Contest) -> Iterator[Problem]:
             return
 
 
+def numbered_otherwise(grid: Grid, contest: Contest) -> Iterator[Problem]:
+    """Warn where the names stand in a column, each behind its 序号, and these are in no order (T219)."""
+    people = {who.key for who in contest.candidates}
+    named = grid.told(lambda text: len(text) <= LONGEST and name_key(text) in people)[grid.codes[: 1 + _NEAR]]
+    for column in (at for at in range(1, len(named)) if named[at].sum() == len(people)):
+        rows = np.flatnonzero(named[column]).tolist()
+        numbers = [grid.text(row, column - 1).strip().rstrip(".、") for row in rows]
+        in_order = [str(at) for at in range(1, len(rows) + 1)]
+        ranks = any("名" in text and "姓" not in text for text in grid.column_texts(column - 1, 0)[: rows[0]][-1:])
+        if numbers != in_order and {*numbers} == {*in_order} and not ranks:
+            row = next(row for row, one, due in zip(rows, numbers, in_order, strict=True) if one != due)
+            found = say("姓名前面的序号，与各行的先后不同；已照姓名计")
+            remedy = say("对照选票，看姓名是不是单独排过序、粘贴错了行；没有错的不用改")
+            yield warning("T219", grid.place(row, column - 1), found, remedy)
+
+
 def two_names(grid: Grid, contest: Contest) -> Iterator[Problem]:
     """Warn where the line that heads the candidates' marks names two of them in one cell (T219): a cell shows only
     what fits into it, and that may be the name that was not read."""

@@ -17,12 +17,13 @@ from tally.ballots.by_hand.void import more_void, other_number
 from tally.ballots.by_hand.write_in_total import write_in_total
 from tally.ballots.doubts.for_both import meant_for_both
 from tally.ballots.doubts.made_up import made_up
-from tally.ballots.doubts.misplaced_names import misplaced_names, two_names
+from tally.ballots.doubts.misplaced_names import misplaced_names, numbered_otherwise, two_names
 from tally.ballots.doubts.passed_over import of_another_committee, passed_over
 from tally.ballots.doubts.running_numbers import copied_with_their_numbers, deleted_with_their_numbers, perhaps_retyped
 from tally.ballots.doubts.set_apart import set_apart
 from tally.ballots.doubts.slid_rows import slid_rows, with_short_rows
 from tally.ballots.doubts.struck_elsewhere import struck_elsewhere
+from tally.ballots.doubts.unsigned_rows import unsigned_rows
 from tally.ballots.hand_spellings import ELECTED
 from tally.ballots.heaps.equal_ballots import left_empty
 from tally.ballots.layouts.forms.margins import from_its_headings
@@ -163,6 +164,7 @@ def _names(
     if not (sheet.skip or sheet.exported):
         yield from stray_names(grid, of_the_file, election.contests, figures=not piles, said=said)
     yield from (one for part in parts for one in misplaced_names(grid, part.contest))
+    yield from (one for pile in piles if pile.across for one in numbered_otherwise(grid, pile.contest))
     headed = (part for part in parts if part.layout not in ("names", "exceptions", "long", "ranked"))
     yield from (one for part in headed for one in two_names(grid, part.contest))
     yield from (one for pile in piles for one in number_skipped(grid, pile.contest, election))
@@ -223,5 +225,6 @@ def _rows(sheet: ReadSheet, piles: Sequence[Pile]) -> Iterator[Problem]:
         yield from (*deleted_with_their_numbers(grid, piles[0]), *perhaps_retyped(grid, piles[0]))
         for table, pile in zip(sheet.tables(piles), piles, strict=False):
             yield from left_empty(table, pile.batch)
+    yield from unsigned_rows(sheet.whole, piles[0])
     yield from made_up(sheet.whole, [pile.batch for pile in piles], election)
     yield from doubtful_answers(from_its_headings(grid), election) or copied_with_their_numbers(grid, piles)

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
+from difflib import SequenceMatcher
 from itertools import groupby
 
 from tally.ballots.layouts.layout import WITHIN, hits, keys_of, kind_of, rows_naming, stands
@@ -22,6 +23,7 @@ from tally.sheets.grid import Grid
 _A_LIST = regex("候选人(名[单册]|$)|^名单$|票样|^candidates$")
 _OF_EARLIER = regex("初步|预备|建议|推荐|预选|酝酿|上一?届|^[原旧]|当选|书记")
 _ASKS = regex(r"请.{0,6}选|选出|[多单]选|最多选|赞成的|^(\d+\W)?[党纪]工?委委员 ?[-_:：\[][^\W\d]{2,4}\]?$")
+_AS_PRINTED = regex("票样|选票上?的?(顺序|次序|排)|笔[画划]")
 _FEW, _TITLES = 2, 3  # people, of whom more make another list; rows
 _REMEDY = say("对照一张选票：候选人不同的，改好录入表和候选人名单再计；相同的，不用改")
 
@@ -29,10 +31,7 @@ _REMEDY = say("对照一张选票：候选人不同的，改好录入表和候�
 def other_list(grid: Grid, election: Election, called: str = "") -> Iterator[Problem]:
     """Warn where a sheet that lists the candidates of a first vote has one or two more, or fewer (T894); its file may
     be `called` a list."""
-    titles = (grid.sheet.strip(), grid.text(0, 0).strip(), called)
-    if election.previous or election.preliminary or not any(map(_A_LIST.search, titles)):
-        return
-    lists = [] if any(map(_OF_EARLIER.search, titles)) else [*_runs_of_names(grid, election.contests)]
+    lists = _lists_in(grid, election, called)
     for contest in (one for one in election.contests if lists and not one.withdrawn):
         keys = keys_of(contest)
         listed = max(lists, key=lambda names: hits(names, keys))
@@ -45,6 +44,37 @@ def other_list(grid: Grid, election: Election, called: str = "") -> Iterator[Pro
             yield warning("T894", grid.place(), say("这份名单里没有{names}，计票时却是候选人", names=fewer), _REMEDY)
         elif 0 < len(more) <= _FEW:
             yield warning("T894", grid.place(), say("这份名单里还有{names}，计票时却不是候选人", names=more), _REMEDY)
+
+
+def other_order(grid: Grid, election: Election, contest: Contest, called: str = "") -> Iterator[Problem]:
+    """Warn of such a list that has the people of a contest's headings, in their order but for one or two, or in
+    another that it calls the ballot's (T219). One that is wholly in another order may go by posts."""
+    keys = keys_of(contest)
+    listed = max(_lists_in(grid, election, called), key=lambda names: hits(names, keys), default=())
+    order = [at for at in dict.fromkeys(find_person(name, keys) for name in listed) if at is not None]
+    if len(order) != len(contest.candidates) or order == sorted(order):
+        return
+    kept = SequenceMatcher(None, order, sorted(order), autojunk=False).get_matching_blocks()
+    moved = len(order) - sum(block.size for block in kept)
+    claimed = any(map(_AS_PRINTED.search, (called, grid.sheet, *grid.words_within(_TITLES))))
+    if claimed or (moved <= _FEW and 2 * moved < len(order)):
+        at = next(at for at, who in enumerate(order) if who != at)
+        found = say(
+            "这份名单的第{nth}名是{listed}，录入表里是{headed}：照位置录入的，就录错了人",
+            nth=at + 1,
+            listed=contest.candidates[order[at]].name,
+            headed=contest.candidates[at].name,
+        )
+        yield warning("T219", grid.place(), found, say("拿几张原票对照：照位置录的，改正表头；照姓名录的，不用改"))
+
+
+def _lists_in(grid: Grid, election: Election, called: str) -> list[list[str]]:
+    """Return the runs of names in a sheet that lists the candidates of a first vote; none of any other sheet."""
+    titles = (grid.sheet.strip(), grid.text(0, 0).strip(), called)
+    listed = any(map(_A_LIST.search, titles)) and not any(map(_OF_EARLIER.search, titles))
+    return (
+        [*_runs_of_names(grid, election.contests)] if listed and not (election.previous or election.preliminary) else []
+    )
 
 
 def _runs_of_names(grid: Grid, contests: Sequence[Contest]) -> Iterator[list[str]]:

@@ -13,6 +13,7 @@ from tally.ballots.ballot_columns import REMARK_HEADING
 from tally.ballots.form_headings import ACCOUNT
 from tally.ballots.heading_words import HINTS, NEVER_READ, folded
 from tally.ballots.headings import is_write_in
+from tally.ballots.heaps.heap_names import heap_names
 from tally.ballots.layouts.layout import kind_of
 from tally.ballots.layouts.tallies.number_labels import is_label
 from tally.ballots.layouts.tallies.tally_blocks import blocks_of
@@ -40,6 +41,7 @@ _OUR_REMARK = regex(
 # A form's question that says which answers count, or that it is no election's.
 _TERMS = regex("^(?=.{10})(?=.*委员)(?!.*(整票|部分|多选)无效).*(无效|作废|截止|测试|演练|摸底|推荐|预选)")
 _NOT_MEANT = regex("试[填录]|重录|示例|不[算计]")
+_OF_HEAPS = "各摞的名称"  # whatever their column is headed
 _A_LABEL = 4  # characters of a heading
 _OF_THE_FORM = regex(r"[正止下丅丁T一 ]+|组别\W?|第?\w{1,2}组|((其中)?(领回|收回|有效|无效)选?票?\d+张\W?)+")
 
@@ -54,6 +56,8 @@ def beside_ballots(grid: Grid, piles: Sequence[Pile], tables: Sequence[Grid], ow
             rows = pile.batch.rows[: len(pile.batch.rows) - pile.batch.unlisted]
             rows = rows if pile.batch.nth is None else np.unique(rows)
             yield from _column(table, grid.place(), REMARK_HEADING, table.codes[at, rows])
+        if (names := heap_names(table, pile)) is not None:
+            yield from _column(table, grid.place(), _OF_HEAPS, names)
         for heading, at in pile.batch.columns.items() if pile.batch.write_ins else ():
             if is_write_in(heading):  # the name is read, and not what stands in brackets behind it
                 cells = table.codes[at, pile.batch.rows]
@@ -164,7 +168,7 @@ def _column(grid: Grid, place: str, heading: str, cells: Codes) -> Iterator[Unus
     times = np.bincount(cells, minlength=len(grid.texts)) * ~grid.blank()
     used = np.flatnonzero(times)
     codes = used[np.argsort(times[used], kind="stable")][:_MOST].tolist()
-    personal = 2 * len(used) > max(len(cells), _FEW) and heading != REMARK_HEADING
+    personal = 2 * len(used) > max(len(cells), _FEW) and heading not in (REMARK_HEADING, _OF_HEAPS)
     personal |= bool(
         ACCOUNT.fullmatch(folded(heading)) or TOOK.search(heading) or ("姓名" in heading and times.max() == 1)
     )

@@ -19,6 +19,7 @@ from tally.ballots.ballot_numbers import number_key
 from tally.ballots.form_headings import noted_columns
 from tally.ballots.heading_words import BOOKKEEPING, HEADER_WITHIN, folded
 from tally.ballots.headings import is_write_in
+from tally.ballots.heaps.heap_names import called_flawed
 from tally.ballots.remarks import (
     BLANK_BALLOT,
     Cell,
@@ -109,6 +110,7 @@ def unread_words(
     astray = {cell: text for cell, text in typists.items() if _is_no_typist(text)}
     signed = {text for text in typists.values() if _is_a_signature(text)}
     cells = {**apart, **_remarks(tables, piles), **astray, **_within_numbers(tables, piles)}
+    cells |= called_flawed(tables, piles)
     written = {name.name for pile in piles for name in pile.batch.write_ins}
     notes = grid.told(lambda text: not _HINTS.isdisjoint(text) and of_votes(text, contests, written))
     if notes.any():

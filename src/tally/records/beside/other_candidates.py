@@ -6,7 +6,7 @@ Whoever leaves need not be a winner to matter. So these are asked wherever one c
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
 
@@ -61,18 +61,25 @@ def margin_in_doubt(election: Election, asked_about: Collection[str] = ()) -> It
                     yield warning("T885", where, found, _REMEDY, margin.rule)
 
 
-def lists_beside(ballots: Iterable[Path], election: Election) -> Iterator[Problem]:
-    """Warn where candidates were taken from the headings of `ballots`, and a list next to these has others (T894)."""
-    from tally.ballots.notes.other_people import other_list
+def lists_beside(
+    ballots: Mapping[Path, Sequence[str]], election: Election, by_position: Sequence[Contest]
+) -> Iterator[Problem]:
+    """Warn where candidates were taken from the headings of `ballots`, and a list next to these has others (T894); or
+    has in another order those whose marks may have been typed `by_position` (T219).
 
-    given = {*ballots}
-    beside = {path for folder in {one.parent for one in given} for path in folder.glob("[!~.]*")} - given
-    for path in sorted(path for path in beside if A_LIST.fullmatch(path.name))[:_FILES]:
+    With each file come its sheets without ballots; of the people in these the count itself speaks.
+    """
+    from tally.ballots.notes.other_people import other_list, other_order
+
+    beside = {path for folder in {one.parent for one in ballots} for path in folder.glob("[!~.]*")} - {*ballots}
+    lists = sorted(path for path in beside if A_LIST.fullmatch(path.name))[:_FILES]
+    for path in (*lists, *[path for path, sheets in ballots.items() if sheets and by_position][:_FILES]):
         with suppress(Problems, OSError):
             if path.stat().st_size <= _SMALL:
-                book = open_workbook(path, str(path))
-                for sheet in book.sheet_names[:_FILES]:
-                    yield from other_list(book.grid(sheet), election, path.stem)
+                book, called = open_workbook(path, str(path)), "" if path in ballots else path.stem
+                for grid in map(book.grid, ballots.get(path, book.sheet_names)[:_FILES]):
+                    yield from other_list(grid, election, called) if called else ()
+                    yield from (one for contest in by_position for one in other_order(grid, election, contest, called))
 
 
 def _barred(contest: Contest, election: Election) -> tuple[str, ...]:

@@ -33,7 +33,8 @@ from tally.sheets.formats.xlsx import Spreadsheet
 from tally.sheets.workbook import open_workbook
 
 _KINDS = TEXTS | {".pdf", ".ofd", ".jpg", ".jpeg", ".png", ".heic", ".bmp", ".rtf", ".zip", ".rar", ".7z", ".fods"}
-_IN_PLACE_OF_A_SHEET = _KINDS - {".txt", ".md"} | {".lnk", ".url"}
+_SAVED_AS = {".htm", ".html", ".mht", ".mhtml", ".xml", ".dif", ".slk", ".dbf", ".prn", ".xps", ".uos", ".numbers"}
+_IN_PLACE_OF_A_SHEET = _KINDS - {".txt", ".md"} | {".lnk", ".url"} | _SAVED_AS
 _NAMED = 5  # files
 _OF_BALLOTS = regex("[选张号废效疑]票|[党纪]委[票0-9]|[列行]录")
 _OF_THE_COUNT = regex("票|更正|[当落]选")  # in a name

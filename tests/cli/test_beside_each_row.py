@@ -1,0 +1,107 @@
+"""What stands beside each row and tells that it is no ballot, or another: a heap's name, a typist, a time."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from pathlib import Path
+from random import Random
+
+import pytest
+from openpyxl import load_workbook
+
+from building import a_workbook
+from running import Run, tally
+
+NAMES = ("王小满", "周谷雨", "马立春", "何秋分", "陈大雪")
+USUAL = "○○○××"
+MIXED = Random(3).sample([USUAL] * 14 + ["○○×○×"] * 8 + ["○×○×○"] * 4 + ["×○○○×"] * 4, 30)
+
+
+def counted(folder: Path, rows: Sequence[Sequence[object]]) -> Run:
+    run = tally("count", a_workbook(folder / "票.xlsx", {"党委委员": rows}).name, "--seats", 3, cwd=folder)
+    assert run.status != 1, run.err
+    return run
+
+
+@pytest.mark.parametrize("heading", ["票型", "票号"])
+@pytest.mark.parametrize(
+    ("name", "warned", "shown"),
+    [
+        ("不赞成何秋分、陈大雪", False, True),
+        ("不赞成马立春、陈大雪", True, True),
+        ("差马立春和陈大雪", True, True),
+        ("差何秋分", False, True),
+        ("除何秋分、陈大雪外都赞成", False, True),
+        ("除马立春外都赞成", True, True),
+        ("赞成马立春，不赞成陈大雪", False, True),
+        ("未盖章的票", True, True),
+        ("第1摞", False, False),
+        ("东村1", False, False),
+    ],
+)
+def test_the_name_of_a_heap(heading: str, name: str, warned: bool, shown: bool, tmp_path: Path) -> None:
+    others = ("差马立春", "差周谷雨") if shown else (name.replace("1", "2"), name.replace("1", "3"))
+    rows = [(name, *USUAL, 20), (others[0], *"○○×○×", 9), (others[1], *"○×○×○", 4)]
+    run = counted(tmp_path, [(heading, *NAMES, "张数"), *rows])
+    assert (f"A2“{name}”" in run.err, f"“{name}”×1" in run.account) == (warned, shown), run.err
+
+
+def test_a_flawed_heap_that_is_void(tmp_path: Path) -> None:
+    rows = [("未盖章的票", *USUAL, 2, "非本次选票"), ("差马立春", *"○○×○×", 9), ("差周谷雨", *"○×○×○", 4)]
+    assert "T885" not in counted(tmp_path, [("票型", *NAMES, "张数", "整票无效"), *rows]).err
+
+
+@pytest.mark.parametrize("heading", ["录入人", "录入时间"])
+@pytest.mark.parametrize(
+    ("unsigned", "told"),
+    [
+        ([USUAL] * 4, True),
+        (["○○×○×"] * 2, True),
+        ([USUAL], True),
+        (["○○×○×"], False),
+        ([USUAL, "○○×○×", USUAL], False),
+        ([USUAL] * 16, False),  # whoever typed these signs nothing
+        ([], False),
+    ],
+)
+def test_rows_that_nobody_signed(heading: str, unsigned: Sequence[str], told: bool, tmp_path: Path) -> None:
+    signed = ((*marks, "柳青青" if heading == "录入人" else f"10:{at:02}") for at, marks in enumerate(MIXED))
+    rows = [(at, *row) for at, row in enumerate((*signed, *unsigned), start=1)]
+    said = counted(tmp_path, [("票号", *NAMES, heading), *rows]).err
+    assert (f"有{len(unsigned)}行没有写“{heading}”" in said, "都已计入：32行" in said) == (told, told), said
+
+
+def test_one_signature_merged_over_the_last_rows(tmp_path: Path) -> None:
+    rows = [(at, *marks, "柳青青") for at, marks in enumerate((*MIXED, USUAL, USUAL), start=1)]
+    book = load_workbook(path := a_workbook(tmp_path / "票.xlsx", {"党委委员": [("票号", *NAMES, "录入人"), *rows]}))
+    book.worksheets[0].merge_cells("G31:G33")
+    book.save(path)
+    assert "没有写“录入人”" not in tally("count", path, "--seats", 3, cwd=tmp_path).err
+
+
+@pytest.mark.parametrize(
+    ("heading", "others", "told"),
+    [
+        ("提交时间", (-75, -58, -47, -31, -18), True),
+        ("提交时间", (24, 36, 55, 73, 87), True),
+        ("提交时间", (-18, 24), False),
+        ("录入时间", (-120, -119, -118), True),
+        ("录入时间", (118, 119, 120), False),  # a box that came late
+    ],
+)
+def test_rows_that_came_long_before_or_after(heading: str, others: Sequence[int], told: bool, tmp_path: Path) -> None:
+    minutes = sorted([*(at // 4 for at in range(len(MIXED) - len(others))), *others])
+    times = ("2026-11-20 {}:{:02}:{:02}".format(*divmod(600 + minute, 60), at) for at, minute in enumerate(minutes))
+    rows = [(at, time, *marks) for at, (time, marks) in enumerate(zip(times, MIXED, strict=True), start=1)]
+    said = counted(tmp_path, [("票号", heading, *NAMES), *rows]).err
+    assert (f"有{len(others)}行的{heading}" in said, "T886" in said) == (told, told), said
+
+
+@pytest.mark.parametrize("name", ["小林.html", "小林.dif", "小林.numbers"])
+def test_a_team_saved_in_a_form_that_is_not_read(name: str, tmp_path: Path) -> None:
+    (folder := tmp_path / "票").mkdir()
+    (folder / name).write_text("<table>", encoding="utf-8")
+    for first, team in ((0, "小柳"), (15, "小杜")):
+        rows = [(at, *marks) for at, marks in enumerate(MIXED[first : first + 15], start=first + 1)]
+        a_workbook(folder / f"{team}.xlsx", {"党委委员": [("票号", *NAMES), *rows]})
+    assert f"旁边的 票/{name} 没有读" in tally("count", "票", "--seats", 3, cwd=tmp_path).out

@@ -1,0 +1,101 @@
+"""Names that no longer stand where the ballot has them, while a list or a column of numbers still shows it."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from pathlib import Path
+
+import pytest
+
+from building import a_folder, a_workbook, ballot_rows, edit_settings
+from running import tally
+
+NAMES = ("王小满", "周谷雨", "马立春", "孙惊蛰", "李清明", "何秋分", "陈大雪")
+BALLOTS = ("○○○○○××", "○○○○×○×", "○○○×○○×", "○○×○○×○", "○○○○○××", "○×○○○○×", "○○○○××○", "×○○○○○×")
+EXCHANGED, SHUFFLED = (0, 1, 2, 3, 5, 4, 6), (6, 4, 2, 0, 5, 3, 1)
+
+
+def listed(order: Sequence[int], title: str = "") -> list[tuple[object, ...]]:
+    return [*[(title,)] * bool(title), ("序号", "姓名"), *((at, NAMES[who]) for at, who in enumerate(order, start=1))]
+
+
+@pytest.mark.parametrize("command", [("count",), ("init", "镇", "--from")])
+@pytest.mark.parametrize("inside", [True, False])
+@pytest.mark.parametrize(
+    ("order", "title", "told"),
+    [
+        (EXCHANGED, "", True),
+        ((0, 6, 1, 2, 3, 4, 5), "", True),
+        (SHUFFLED, "候选人名单（按姓氏笔画排序）", True),
+        (SHUFFLED, "", False),
+        (range(7), "候选人名单（按选票顺序）", False),
+    ],
+)
+def test_a_list_in_another_order_than_the_headings(
+    command: Sequence[str], inside: bool, order: Sequence[int], title: str, told: bool, tmp_path: Path
+) -> None:
+    sheets = {"党委委员": ballot_rows(BALLOTS, ("票号", *NAMES))}
+    a_workbook(tmp_path / "票.xlsx", sheets | ({"候选人名单": listed(order, title)} if inside else {}))
+    if not inside:
+        a_workbook(tmp_path / "候选人名单.xlsx", {"Sheet1": listed(order, title)})
+    run = tally(*command, "票.xlsx", "--seats", 5, cwd=tmp_path)
+    assert (run.status != 1, run.err.count("T219")) == (True, told), run.err
+
+
+def test_a_tally_sheet_is_filled_in_by_name(tmp_path: Path) -> None:
+    lines = [(name, got, 60 - got, 0) for name, got in zip(NAMES, (57, 55, 56, 50, 44, 28, 10), strict=True)]
+    rows = [("领回60张，有效60张，无效0张",), ("姓名", "赞成", "不赞成", "弃权"), *lines]
+    a_workbook(tmp_path / "候选人名单.xlsx", {"Sheet1": listed(EXCHANGED, "按选票顺序")})
+    run = tally("count", a_workbook(tmp_path / "票.xlsx", {"党委委员": rows}), "--seats", 5, cwd=tmp_path)
+    assert (run.status, "T219" in run.err) == (0, False), run.err
+
+
+@pytest.mark.parametrize(("heading", "order", "told"), [("序号", EXCHANGED, True), ("序号", range(7), False)])
+def test_numbers_before_names_where_a_ballot_is_a_column(
+    heading: str, order: Sequence[int], told: bool, tmp_path: Path
+) -> None:
+    lines = [(who + 1, NAMES[who], *(marks[at] for marks in BALLOTS)) for at, who in enumerate(order)]
+    a_workbook(tmp_path / "票.xlsx", {"党委委员": [(heading, "姓名", *range(1, 9)), *lines]})
+    run = tally("count", "票.xlsx", "--seats", 5, cwd=tmp_path)
+    assert (run.status != 1, "T219  票.xlsx › 党委委员 › A6" in run.err) == (True, told), run.err
+
+
+@pytest.mark.parametrize(
+    ("order", "setting", "told"),
+    [(EXCHANGED, "given", True), (range(7), "given", False), (EXCHANGED, "strokes", False)],
+)
+def test_a_list_sorted_after_it_was_numbered(order: Sequence[int], setting: str, told: bool, tmp_path: Path) -> None:
+    edit_settings(a_folder(tmp_path, seats=5), ('"given"', f'"{setting}"'))
+    a_workbook(tmp_path / "candidates.xlsx", {"党委委员": [("序号", "姓名"), *((at + 1, NAMES[at]) for at in order)]})
+    run = tally("verify-margin", cwd=tmp_path)
+    assert (run.status, "何秋分的序号是6，却排在第5" in run.err) == (0, told), run.err
+
+
+@pytest.mark.parametrize(
+    ("headed", "seats", "told"),
+    [(NAMES[:6], 5, False), (NAMES[:5], 5, True), (NAMES[1:], 5, False), (NAMES, 5, False), (NAMES[:3], 5, False)],
+)
+def test_a_margin_beside_an_entry_with_fewer_people(
+    headed: Sequence[str], seats: int, told: bool, tmp_path: Path
+) -> None:
+    a_folder(tmp_path, names=NAMES, seats=seats)
+    a_workbook(
+        tmp_path / "ballots.xlsx", {"党委委员": [("计票表",), ("票号", *(f"{name}（委员）" for name in headed))]}
+    )
+    run = tally("verify-margin", cwd=tmp_path)
+    assert (run.status, "表头里没有何秋分、陈大雪" in run.err, "T894" in run.err) == (0, told, told), run.err
+
+
+def test_a_scrutineer_who_has_signed_right_below_the_list(tmp_path: Path) -> None:
+    a_folder(tmp_path, names=NAMES, seats=5, extra='[officers]\nchief_scrutineer = "陈大雪"\n')
+    run = tally("verify-margin", cwd=tmp_path)
+    assert (run.status, "监票人陈大雪是党委委员候选人" in run.err) == (0, True), run.err
+
+
+def test_who_stands_in_both_lists_is_named(tmp_path: Path) -> None:
+    second = '[[contest]]\nid = "discipline"\noffice = "纪委委员"\nseats = 1\ncandidates = "纪委.xlsx"\n'
+    a_workbook(
+        a_folder(tmp_path, names=NAMES, seats=5, extra=second) / "纪委.xlsx",
+        {"纪委委员": [("姓名",), ("田处暑",), ("周谷雨",)]},
+    )
+    assert tally("verify-margin", cwd=tmp_path).out.endswith("田处暑、周谷雨\n  其中也是党委委员候选人的：周谷雨\n")

@@ -11,7 +11,7 @@ from openpyxl import load_workbook
 
 from building import NAMES, a_folder, a_workbook, ballot_rows
 from running import tally
-from typists import settled
+from typists import VARIED, settled
 
 
 @pytest.mark.parametrize(
@@ -58,3 +58,16 @@ def test_a_sheet_miscopied_before_it_was_signed(votes: Sequence[int], look: str,
         book.save(tmp_path / name)
     run = tally("count", "a.xlsx", "--second", "b.xlsx", cwd=tmp_path)
     assert ("双人录入" in run.out, look in run.err, "同一张计票单" in run.err) == (True, True, bool(look)), run.err
+
+
+@pytest.mark.parametrize(("signed", "told"), [("乙", True), ("甲", False), ("罗白云", False)])
+def test_the_other_typist_in_the_place_of_a_signature(signed: str, told: bool, tmp_path: Path) -> None:
+    a_folder(tmp_path, present=len(VARIED))
+    for name, first in (("a.xlsx", VARIED[0]), ("b.xlsx", "○○××")):
+        a_workbook(tmp_path / name, {"党委委员": ballot_rows([first, *VARIED[1:]])})
+    tally("reconcile", "a.xlsx", "b.xlsx", "--out", "k.xlsx", cwd=tmp_path)
+    book = load_workbook(settled(tmp_path / "k.xlsx", ["甲"]))
+    next(cell for row in book["核对"] for cell in row if cell.value == "核定人").offset(1).value = signed
+    book.save(tmp_path / "k.xlsx")
+    run = tally("reconcile", "a.xlsx", "b.xlsx", "--apply", "k.xlsx", "--out", "c.xlsx", cwd=tmp_path)
+    assert (run.status, f"这里写着“{signed}”" in run.err) == (0, told), run.err

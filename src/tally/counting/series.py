@@ -25,7 +25,7 @@ _LETTER = regex(rf"([甲乙丙丁戊己庚辛]|(?<![A-Za-z])[A-H])(?={_OF_TEAMS.
 _PREFIX = regex(rf"第?([a-h](?![a-z])|[1-9](?!\d)|[{_ALPHABETS[0]}{_DIGITS[1:]}])(?:{_OF_TEAMS.pattern})?[-_.]?\d+号?")
 _A_NAME = regex(r"[ ._、-]?(?![月日号张点时])[^\W\d]{2}")
 _ONE_OF = regex(r"(?i)(?<![0-9])([1-9])(?:[ _-]?of[ _-]?|[／∕]|[份个批摞组]?\W?共(?=.[份个批摞组]))([2-9])(?![0-9])")
-_A_HALF = regex(r"(?<=[(（ _—-])[上下](?=[)）]?$)|[上下前后](?=半(部分|[段摞箱])?[)）]?$)|(?<=选票)[上下]$")
+_A_HALF = regex(r"(?<=[(（ _—-])[上中下](?=[)）]?$)|[上下前后](?=半(部分|[段摞箱])?[)）]?$)|(?<=选票)[上中下]$")
 # 伍 and 陆 are surnames.
 PLAIN_NUMERALS = str.maketrans("①②③④⑤⑥⑦⑧⑨ⅠⅡⅢⅣⅤⅥⅦⅧⅨ壹贰叁肆", "123456789123456789一二三四")
 _FEWEST = 2  # teams that show a series where nothing but the 票号 does
@@ -173,10 +173,13 @@ def lacking_halves(names: Iterable[str]) -> list[str]:
 
     >>> [lacking_halves(names.split()) for names in ("选票（上）", "选票后半", "票-上 票-下", "票-上 其余", "上午")]
     [['选票（下）'], ['选票前半'], [], [], []]
+    >>> [lacking_halves(names.split()) for names in ("票（上） 票（中）", "票-中 票-下", "票-中 票-东")]
+    [['票（下）'], ['票-上'], []]
     """
     halves = [_A_HALF.search(name) for name in sorted(names)]
-    others = {"上": "下", "下": "上", "前": "后", "后": "前"}
-    wanted = (f"{one.string[: one.start()]}{others[one[0]]}{one.string[one.end() :]}" for one in halves if one)
+    others = {"上": "下", "下": "上", "前": "后", "后": "前"}  # a middle part may be either's neighbour
+    ends = (one for one in halves if one and one[0] in others)
+    wanted = (f"{one.string[: one.start()]}{others[one[0]]}{one.string[one.end() :]}" for one in ends)
     return [name for name in wanted if all(one and one.string != name for one in halves)]
 
 

@@ -32,7 +32,9 @@ def notes_on(table: Table, settled: Sequence[Row], printed: Sequence[str]) -> It
             if not text or text in printed or (column in columns.values() and not signed):
                 continue
             plain = is_routine(text, printed) or is_harmless(text) or (signed and _is_signature(text))
-            of_its_line = _OF_A_MARK.search(text) or (not signed and text in _ALONE)
+            # A typist may sign as 甲; beside a decision for the other one, that may be its correction.
+            other_side = signed and {text, table.text(number, columns["settled"]).strip()} == {"甲", "乙"}
+            of_its_line = _OF_A_MARK.search(text) or (not signed and text in _ALONE) or other_side
             if _DECIDES.search(text) or (columns and of_its_line) or not plain:
                 found = say("这里写着“{note}”，计票时没有照它改", note=text[:50])
                 yield warning("T885", table.place(number, column), found, _WHERE)

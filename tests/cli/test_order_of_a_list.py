@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from pathlib import Path
+from zipfile import ZipFile
 
 import pytest
 
@@ -27,7 +29,7 @@ def listed(order: Sequence[int], title: str = "") -> list[tuple[object, ...]]:
         (EXCHANGED, "", True),
         ((0, 6, 1, 2, 3, 4, 5), "", True),
         (SHUFFLED, "候选人名单（按姓氏笔画排序）", True),
-        (SHUFFLED, "", False),
+        (SHUFFLED, "", True),
         (range(7), "候选人名单（按选票顺序）", False),
     ],
 )
@@ -99,3 +101,25 @@ def test_who_stands_in_both_lists_is_named(tmp_path: Path) -> None:
         {"纪委委员": [("姓名",), ("田处暑",), ("周谷雨",)]},
     )
     assert tally("verify-margin", cwd=tmp_path).out.endswith("田处暑、周谷雨\n  其中也是党委委员候选人的：周谷雨\n")
+
+
+def with_formulas(path: Path, rows: Sequence[Sequence[object]]) -> Path:
+    """Write a sheet in which each text that begins with = is a formula, with the rest as its stored result."""
+    with ZipFile(a_workbook(path, {"党委委员": rows})) as book:
+        parts = {name: book.read(name).decode() for name in book.namelist()}
+    with ZipFile(path, "w") as book:
+        for name, text in parts.items():
+            book.writestr(name, re.sub("><f>(.*?)</f>.*?</c>", r' t="str"><f>Z1</f><v>\1</v></c>', text))
+    return path
+
+
+@pytest.mark.parametrize("turned", [False, True])
+@pytest.mark.parametrize(("name", "mark", "told"), [("=", "", 1), ("=", "=", 0), ("", "", 0)])
+def test_names_that_follow_a_source_which_their_marks_do_not(
+    name: str, mark: str, told: int, turned: bool, tmp_path: Path
+) -> None:
+    rows = [("票号", *(name + who for who in NAMES))]
+    rows += [(str(at), *(mark + sign for sign in marks)) for at, marks in enumerate(BALLOTS, start=1)]
+    path = with_formulas(tmp_path / "票.xlsx", [*zip(*rows, strict=True)] if turned else rows)
+    run = tally("count", path, "--seats", 5, cwd=tmp_path)
+    assert (run.status != 1, run.err.count("姓名是公式取来的")) == (True, told), run.err

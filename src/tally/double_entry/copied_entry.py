@@ -85,7 +85,7 @@ def of_one_origin(folder: Path, first: Iterable[str], second: Iterable[str]) -> 
             ours = str(when).startswith(_BY_A_PROGRAM) and COVER not in open_workbook(folder / path, path).sheet_names
             if not ours and not all(_typist(folder / one) for one in (path, other)):
                 yield say(
-                    "{second} 与 {first} 出自同一个工作簿，又没有写两位录入人。"
+                    "{second} 与 {first} 出自同一个工作簿，封面上又没有写两位录入人。"
                     "两人各录一份空表的，不用改；如果是录完以后另存的，不算双人录入：只拿第一份计票。",
                     second=path,
                     first=other,

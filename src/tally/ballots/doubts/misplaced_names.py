@@ -62,6 +62,25 @@ def numbered_otherwise(grid: Grid, contest: Contest) -> Iterator[Problem]:
             yield warning("T219", grid.place(row, column - 1), found, remedy)
 
 
+def fetched_names(grid: Grid, contest: Contest) -> Iterator[Problem]:
+    """Warn where every name is a formula, and what stands at it is typed (T219): the names follow their source
+    whenever that is sorted, and the marks or figures stay."""
+    if not grid.formula_cells:
+        return
+    people = {who.key for who in contest.candidates}
+    named = grid.told(lambda text: len(text) <= LONGEST and name_key(text) in people)
+    cells = [(row, column) for column, row in np.argwhere(named[grid.codes])[: 4 * len(people)].tolist()]
+    if len(cells) < 2 or any(grid.cell_of(*cell) not in grid.formula_cells for cell in cells):
+        return
+    down, right = (1, 0) if cells[0][0] == cells[1][0] else (0, 1)
+    after = ((row + down * step, column + right * step) for row, column in cells for step in range(1, _NEAR + 1))
+    worked_out = [grid.cell_of(*cell) in grid.formula_cells for cell in after if grid.text(*cell).strip()]
+    if 2 * sum(worked_out) < len(worked_out):
+        found = say("姓名是公式取来的：来源在录入以后排过序、挪过的，票就安错了人")
+        remedy = say("拿一两张原票对照；对得上，把姓名粘贴为数值")
+        yield warning("T219", grid.place(*cells[0]), found, remedy)
+
+
 def two_names(grid: Grid, contest: Contest) -> Iterator[Problem]:
     """Warn where the line that heads the candidates' marks names two of them in one cell (T219): a cell shows only
     what fits into it, and that may be the name that was not read."""

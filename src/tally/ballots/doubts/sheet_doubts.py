@@ -17,7 +17,7 @@ from tally.ballots.by_hand.void import more_void, other_number
 from tally.ballots.by_hand.write_in_total import write_in_total
 from tally.ballots.doubts.for_both import meant_for_both
 from tally.ballots.doubts.made_up import made_up
-from tally.ballots.doubts.misplaced_names import misplaced_names, numbered_otherwise, two_names
+from tally.ballots.doubts.misplaced_names import fetched_names, misplaced_names, numbered_otherwise, two_names
 from tally.ballots.doubts.passed_over import of_another_committee, passed_over
 from tally.ballots.doubts.running_numbers import copied_with_their_numbers, deleted_with_their_numbers, perhaps_retyped
 from tally.ballots.doubts.set_apart import set_apart
@@ -165,8 +165,9 @@ def _names(
         yield from stray_names(grid, of_the_file, election.contests, figures=not piles, said=said)
     yield from (one for part in parts for one in misplaced_names(grid, part.contest))
     yield from (one for pile in piles if pile.across for one in numbered_otherwise(grid, pile.contest))
-    headed = (part for part in parts if part.layout not in ("names", "exceptions", "long", "ranked"))
+    headed = [part for part in parts if part.layout not in ("names", "exceptions", "long", "ranked")]
     yield from (one for part in headed for one in two_names(grid, part.contest))
+    yield from [one for part in headed for one in fetched_names(grid, part.contest)][:1]
     yield from (one for pile in piles for one in number_skipped(grid, pile.contest, election))
     yield from other_committee(grid, parts[0].contest) if len(parts) == 1 else ()
     yield from requalified(grid, [part.contest for part in parts], election)

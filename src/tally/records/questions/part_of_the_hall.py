@@ -49,7 +49,7 @@ def more_than_the_hall(canvass: Canvass) -> Iterator[Message]:
             large = 0 < 9 * rest <= 10 * own <= 10 * _TEAMS * rest
             if large and not _is_a_part(pile, result.piles):
                 yield say(
-                    "“{pile}”的{own}张，与其余的{rest}张加在了一起。它是合计，或是同一些票又数了一遍的，只计一边；"
+                    "“{pile}”的{own}张，与其余的{rest}张加在了一起。要是它是合计，或是同一些票又数了一遍，只计一边；"
                     "写 --present 实到人数，就核对张数。",
                     pile=pile.name,
                     own=own,

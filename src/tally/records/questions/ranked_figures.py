@@ -55,7 +55,8 @@ def _one_team_sorted(result: ContestResult, unranked: Sequence[Pile]) -> Iterato
         ranked = [pile for pile in teams if is_ranked(_votes([pile], other.lines))]
         if ranked and not is_ranked(_votes(teams, other.lines)):
             yield say(
-                "对一下签了字的计票单：姓名是照 {pile} 的票数排的序。要是别的组没有跟着排，票数就安错了人。",
+                "对一下签了字的计票单：姓名的先后正好是 {pile} 得票的多少。"
+                "要是排过序而别的组没有跟着排，票数就安错了人。",
                 pile=ranked[0].name,
             )
 

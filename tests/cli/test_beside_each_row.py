@@ -61,13 +61,15 @@ def test_a_flawed_heap_that_is_void(tmp_path: Path) -> None:
         (["○○×○×"], False),
         ([USUAL, "○○×○×", USUAL], False),
         ([USUAL] * 16, False),  # whoever typed these signs nothing
+        (["×××××"] * 2, False),
+        ([(*USUAL, "", "非本次选票")] * 2, False),
         ([], False),
     ],
 )
-def test_rows_that_nobody_signed(heading: str, unsigned: Sequence[str], told: bool, tmp_path: Path) -> None:
+def test_rows_that_nobody_signed(heading: str, unsigned: Sequence[Sequence[str]], told: bool, tmp_path: Path) -> None:
     signed = ((*marks, "柳青青" if heading == "录入人" else f"10:{at:02}") for at, marks in enumerate(MIXED))
     rows = [(at, *row) for at, row in enumerate((*signed, *unsigned), start=1)]
-    said = counted(tmp_path, [("票号", *NAMES, heading), *rows]).err
+    said = counted(tmp_path, [("票号", *NAMES, heading, "整票无效"), *rows]).err
     assert (f"有{len(unsigned)}行没有写“{heading}”" in said, "都已计入：32行" in said) == (told, told), said
 
 

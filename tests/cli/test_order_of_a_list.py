@@ -52,7 +52,9 @@ def test_a_tally_sheet_is_filled_in_by_name(tmp_path: Path) -> None:
     assert (run.status, "T219" in run.err) == (0, False), run.err
 
 
-@pytest.mark.parametrize(("heading", "order", "told"), [("序号", EXCHANGED, True), ("序号", range(7), False)])
+@pytest.mark.parametrize(
+    ("heading", "order", "told"), [("序号", EXCHANGED, True), ("序号", range(7), False), ("名次", EXCHANGED, False)]
+)
 def test_numbers_before_names_where_a_ballot_is_a_column(
     heading: str, order: Sequence[int], told: bool, tmp_path: Path
 ) -> None:
@@ -123,3 +125,19 @@ def test_names_that_follow_a_source_which_their_marks_do_not(
     path = with_formulas(tmp_path / "票.xlsx", [*zip(*rows, strict=True)] if turned else rows)
     run = tally("count", path, "--seats", 5, cwd=tmp_path)
     assert (run.status != 1, run.err.count("姓名是公式取来的")) == (True, told), run.err
+
+
+@pytest.mark.parametrize(("first", "told"), [("", True), ("A1", False)])
+def test_names_below_the_headings_are_headings_or_a_ballot(first: str, told: bool, tmp_path: Path) -> None:
+    a_folder(tmp_path, names=NAMES, seats=5)
+    a_workbook(tmp_path / "ballots.xlsx", {"党委委员": [("票号", "党委委员"), (first, *NAMES[:5])]})
+    assert ("T894" in tally("verify-margin", cwd=tmp_path).err) == told
+
+
+def test_ranks_are_no_order_of_a_list(tmp_path: Path) -> None:
+    a_folder(tmp_path, seats=5)
+    a_workbook(
+        tmp_path / "candidates.xlsx", {"党委委员": [("名次", "姓名"), *((at + 1, NAMES[at]) for at in EXCHANGED)]}
+    )
+    run = tally("verify-margin", cwd=tmp_path)
+    assert (run.status, "T278" in run.err) == (0, False), run.err

@@ -29,13 +29,13 @@ def heap_names(table: Grid, pile: Pile) -> Codes | None:
 
 
 def called_flawed(tables: Sequence[Grid], piles: Sequence[Pile]) -> dict[Cell, str]:
-    """Return the names that speak of a flaw, of heaps that count."""
+    """Return the names that speak of a flaw, whether or not their heaps count."""
     found: dict[Cell, str] = {}
     for table, pile in zip(tables, piles, strict=False):
         if (names := heap_names(table, pile)) is not None and (rows := pile.batch.rows) is not None:
-            column, counted = pile.batch.columns[NUMBER_HEADING], {*rows[~pile.void[: len(rows)]].tolist()}
+            column, typed = pile.batch.columns[NUMBER_HEADING], rows[: len(rows) - pile.batch.unlisted].tolist()
             flawed = {code for code in table.used(names) if _is_a_flaw(table.texts[code])}
-            own = (row for row in sorted(counted) if flawed and row < table.rows and table.codes[column, row] in flawed)
+            own = (row for row in dict.fromkeys(typed) if table.codes[column, row] in flawed)
             found |= {table.cell_of(row, column): table.text(row, column) for row in own}
     return found
 

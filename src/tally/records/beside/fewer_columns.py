@@ -45,9 +45,11 @@ def _lacking(table: Table, contest: Contest) -> tuple[str, ...]:
     """Return whom the headings do not name, where they name most of a contest's candidates."""
     standing = [*still_standing(contest)]
     for head in [at for at, row in enumerate(table.rows[:_ROWS]) if not _NUMBERS.isdisjoint(row)][:1]:
-        for row in table.rows[head : head + 2]:  # names may stand under their committee
+        number = next(at for at, text in enumerate(table.rows[head]) if text in _NUMBERS)
+        # Names may stand under their committee; in a row with a 票号 they are a ballot's.
+        for row in table.rows[head : head + (1 if table.text(head + 1, number) else 2)]:
             headings = " ".join(name_key(text[:100]) for text in row if text)
             lacking = tuple(who.name for who in standing if name_key(who.name) not in headings)
-            if 2 * len(lacking) < len(standing) and not row[0].isdecimal():
+            if 2 * len(lacking) < len(standing):
                 return lacking
     return ()

@@ -12,13 +12,12 @@ from tally.ballots.foot import without_foot
 from tally.ballots.heading_words import folded
 from tally.ballots.headings import heading_above, unheaded, without_column
 from tally.ballots.headings_astray import ballots_above
-from tally.ballots.layouts.arranging import Matrix, cut, turned
+from tally.ballots.layouts.arranging import Matrix
 from tally.ballots.layouts.layout import (
     ABSTAIN,
     APPROVE,
     OPPOSE,
     UNCLEAR,
-    WITHIN,
     Part,
     Setting,
     best_contest,
@@ -26,11 +25,8 @@ from tally.ballots.layouts.layout import (
     kind_of,
     last_filled,
 )
-from tally.ballots.layouts.three_headings import (
-    Lines,
-    heading_lines,
-)
-from tally.ballots.remark_rows import is_note
+from tally.ballots.layouts.three_headings import Lines, heading_lines
+from tally.ballots.layouts.three_rows import numbered, upright
 from tally.ballots.singled_out import names_put_out
 from tally.ballots.suspicion import each, suspicious
 from tally.domain.election import Contest
@@ -49,7 +45,6 @@ MEANING: Mapping[str, Mark] = {
     "abstain": Mark.ABSTAIN,
     "unclear": Mark.ILLEGIBLE,
 }
-_TITLE = 3  # characters; fewer may be a mark over one ballot
 TICKS = frozenset({"√", "1", "是", "有"})  # say "here" and nothing else
 _OF_EQUAL_ONES = regex("同|一样|[本此这每该]|选票|票型|统计|数量|合计|信息")  # words over 张数
 NOUGHTS = frozenset({"0", "否", "无"})
@@ -68,44 +63,18 @@ def three_columns(grid: Grid, contests: Sequence[Contest], setting: Setting) -> 
     """Find the headings, of names and of answers, and arrange each candidate's answers as one mark; candidates may
     stand below one another and ballots side by side.
 
-    Problems: T360 a candidate's columns that cannot be told, T334 a column without a heading, T361 a cell that
-    contradicts its column, or nothing ticked where that says nothing.
+    Problems: those of `numbered`, T360 a candidate's columns that cannot be told, T334 a column without a heading,
+    T361 a cell that contradicts its column, or nothing ticked where that says nothing.
     """
-    sideways = (turned(_without_margins(grid)),) if _answers_beside(grid) else ()
-    for sheet in (grid, *sideways):
+    for sheet in filter(None, (grid, upright(grid))):
         lines = heading_lines(sheet)
         contest = best_contest(lines.names, contests) if lines else None
         if lines is not None and contest is not None:
-            return [_part(sheet, lines, contest, setting)]
+            named, unsure = (sheet, []) if sheet is grid else numbered(sheet, lines)
+            if unsure:
+                return [Part(contest, "three-columns", problems=tuple(unsure))]
+            return [_part(named, lines, contest, setting)]
     return []
-
-
-def _answers_beside(grid: Grid) -> bool:
-    """Tell whether answers stand below one another in some of the first columns: candidates down, ballots across."""
-    if not any(kind_of(text) == "approve" for text in grid.words_within(WITHIN)):
-        return False
-    corner = grid.codes[:WITHIN, :WITHIN]
-    approving = [code for code in grid.used(corner) if kind_of(grid.texts[code]) == "approve"]
-    return bool(approving) and int(np.isin(corner, approving).sum(axis=1).max()) > 1
-
-
-def _without_margins(grid: Grid) -> Grid:
-    """Return a sheet without its title and the signatures below it: turned, they would be headings of columns."""
-    filled = [[text for text in grid.row_texts(row) if text.strip()] for row in range(min(grid.rows, WITHIN))]
-    top = next(
-        (
-            row
-            for row, texts in enumerate(filled)
-            if texts[1:] or any(kind_of(text) or len(text) < _TITLE for text in texts)
-        ),
-        0,
-    )
-    end = grid.rows
-    while end > top + 1 and all(
-        is_note(text) and not kind_of(text) for text in grid.row_texts(end - 1) if text.strip()
-    ):
-        end -= 1
-    return cut(grid, top, end, range(grid.columns))
 
 
 def _part(grid: Grid, lines: Lines, contest: Contest, setting: Setting) -> Part:

@@ -230,7 +230,7 @@ def _values(chunk: bytes, prefix: bytes) -> int:
 
 def _count(chunk: bytes, word: bytes) -> int:
     """Return how often a word stands; where very much begins like it, several times faster than `bytes.count`."""
-    if len(chunk) < COUNTED_AT_ONCE >> 2:  # a list of people: not worth loading numpy
+    if len(chunk) < 2 * COUNTED_AT_ONCE:  # a list of people, the ballots of a hall: not worth loading numpy
         return chunk.count(word)
     import numpy as np
 

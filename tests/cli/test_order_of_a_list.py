@@ -44,6 +44,22 @@ def test_a_list_in_another_order_than_the_headings(
     assert (run.status != 1, run.err.count("T219")) == (True, told), run.err
 
 
+@pytest.mark.parametrize(
+    ("order", "title", "name", "told"),
+    [
+        (EXCHANGED, "姓名", "{1}", True),
+        (SHUFFLED, "姓名", "{1}", False),
+        (SHUFFLED, "按姓氏笔画", "{1}", True),
+        (SHUFFLED, "姓名", "{0}.{1}", True),
+    ],
+)
+def test_a_list_of_bare_names(order: Sequence[int], title: str, name: str, told: bool, tmp_path: Path) -> None:
+    names = [(title,), *((name.format(at, NAMES[who]),) for at, who in enumerate(order, start=1))]
+    a_workbook(tmp_path / "票.xlsx", {"党委委员": ballot_rows(BALLOTS, ("票号", *NAMES)), "候选人": names})
+    run = tally("count", "票.xlsx", "--seats", 5, cwd=tmp_path)
+    assert (run.status != 1, run.err.count("T219")) == (True, told), run.err
+
+
 def test_a_tally_sheet_is_filled_in_by_name(tmp_path: Path) -> None:
     lines = [(name, got, 60 - got, 0) for name, got in zip(NAMES, (57, 55, 56, 50, 44, 28, 10), strict=True)]
     rows = [("领回60张，有效60张，无效0张",), ("姓名", "赞成", "不赞成", "弃权"), *lines]

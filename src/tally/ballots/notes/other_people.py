@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
+from difflib import SequenceMatcher
 from itertools import groupby
 
 from tally.ballots.layouts.layout import WITHIN, hits, keys_of, kind_of, rows_naming, stands
@@ -22,6 +23,7 @@ from tally.sheets.grid import Grid
 _A_LIST = regex("候选人(名[单册]|$)|^名单$|票样|^candidates$")
 _OF_EARLIER = regex("初步|预备|建议|推荐|预选|酝酿|上一?届|^[原旧]|当选|书记")
 _ASKS = regex(r"请.{0,6}选|选出|[多单]选|最多选|赞成的|^(\d+\W)?[党纪]工?委委员 ?[-_:：\[][^\W\d]{2,4}\]?$")
+_ORDERED = regex(r"票样|[顺次排]序|笔[画划]|[序编]号|^1(\D|$)")
 _FEW, _TITLES = 2, 3  # people, of whom more make another list; rows
 _REMEDY = say("对照一张选票：候选人不同的，改好录入表和候选人名单再计；相同的，不用改")
 
@@ -45,11 +47,12 @@ def other_list(grid: Grid, election: Election, called: str = "") -> Iterator[Pro
 
 
 def other_order(grid: Grid, election: Election, contest: Contest, called: str = "") -> Iterator[Problem]:
-    """Warn of such a list that has the people of a contest's headings, in another order (T219)."""
+    """Warn of such a list that has the people of a contest's headings, in another order (T219). Bare names that are
+    wholly in another order say nothing of the ballot's; a list that is numbered, or speaks of its order, does."""
     keys = keys_of(contest)
     listed = max(_lists_in(grid, election, called), key=lambda names: hits(names, keys), default=())
     order = [at for at in dict.fromkeys(find_person(name, keys) for name in listed) if at is not None]
-    if len(order) == len(contest.candidates) and order != sorted(order):
+    if len(order) == len(contest.candidates) and order != sorted(order) and _tells_an_order(grid, called, order):
         at = next(at for at, who in enumerate(order) if who != at)
         found = say(
             "这份名单的第{nth}名是{listed}，录入表里是{headed}：选票要是名单的次序，照位置录入就录错了人",
@@ -58,6 +61,13 @@ def other_order(grid: Grid, election: Election, contest: Contest, called: str = 
             headed=contest.candidates[at].name,
         )
         yield warning("T219", grid.place(), found, say("拿几张原票对照：照位置录的，改正表头；照姓名录的，不用改"))
+
+
+def _tells_an_order(grid: Grid, called: str, order: Sequence[int]) -> bool:
+    kept = SequenceMatcher(None, order, sorted(order), autojunk=False).get_matching_blocks()
+    moved = len(order) - sum(block.size for block in kept)
+    top = (text.strip() for row in range(min(grid.rows, WITHIN)) for text in grid.row_texts(row)[: 4 * WITHIN])
+    return (moved <= _FEW and 2 * moved < len(order)) or any(map(_ORDERED.search, (called, grid.sheet, *top)))
 
 
 def _lists_in(grid: Grid, election: Election, called: str) -> list[list[str]]:

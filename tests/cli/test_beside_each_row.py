@@ -27,10 +27,12 @@ def counted(folder: Path, rows: Sequence[Sequence[object]]) -> Run:
 @pytest.mark.parametrize(
     ("name", "warned", "shown"),
     [
-        ("不赞成何秋分、陈大雪", False, True),
-        ("不赞成马立春、陈大雪", True, True),
-        ("差马立春和陈大雪", True, True),
-        ("差何秋分", False, True),
+        ("不赞成何秋分、陈大雪", False, False),
+        ("不赞成马立春、陈大雪", True, False),
+        ("差马立春和陈大雪", True, False),
+        ("差何秋分", False, False),
+        ("差何秋分，写了老钱", False, True),
+        ("差最后两人", False, True),
         ("除何秋分、陈大雪外都赞成", False, True),
         ("除马立春外都赞成", True, True),
         ("赞成马立春，不赞成陈大雪", False, True),
@@ -40,7 +42,7 @@ def counted(folder: Path, rows: Sequence[Sequence[object]]) -> Run:
     ],
 )
 def test_the_name_of_a_heap(heading: str, name: str, warned: bool, shown: bool, tmp_path: Path) -> None:
-    others = ("差马立春", "差周谷雨") if shown else (name.replace("1", "2"), name.replace("1", "3"))
+    others = ("差马立春", "差周谷雨") if "1" not in name else (name.replace("1", "2"), name.replace("1", "3"))
     rows = [(name, *USUAL, 20), (others[0], *"○○×○×", 9), (others[1], *"○×○×○", 4)]
     run = counted(tmp_path, [(heading, *NAMES, "张数"), *rows])
     assert (f"A2“{name}”" in run.err, f"“{name}”×1" in run.account) == (warned, shown), run.err

@@ -1,6 +1,6 @@
 """What people call a heap of equal ballots in the place of its number (一摞的名称): 差陈大雪, 未盖章的票.
 
-Such a name says what is on the ballots. It is no 票号, so it is shown, and held against the row like a 备注.
+Such a name says what is on the ballots. It is no 票号, so it is held against the row, or shown, like a 备注.
 """
 
 from __future__ import annotations

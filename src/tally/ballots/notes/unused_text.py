@@ -22,6 +22,7 @@ from tally.ballots.notes.unused import KEPT, Unused, as_notes, both_ends, quoted
 from tally.ballots.remarks import BLANK_BALLOT, Pile
 from tally.ballots.rulings.rulings_file import COLUMNS, PICTURE
 from tally.ballots.total_rows import is_called_total
+from tally.ballots.unfollowed.noted_marks import tells_marks_alone
 from tally.ballots.unfollowed.routine_words import ON_THE_FORM
 from tally.ballots.weighty_words import UNDOES, weight
 from tally.domain.regex import regex
@@ -57,7 +58,8 @@ def beside_ballots(grid: Grid, piles: Sequence[Pile], tables: Sequence[Grid], ow
             rows = rows if pile.batch.nth is None else np.unique(rows)
             yield from _column(table, grid.place(), REMARK_HEADING, table.codes[at, rows])
         if (names := heap_names(table, pile)) is not None:
-            yield from _column(table, grid.place(), _OF_HEAPS, names)
+            held = table.among([at for at in table.used(names) if tells_marks_alone(table.texts[at], pile.contest)])
+            yield from _column(table, grid.place(), _OF_HEAPS, names * ~held[names])
         for heading, at in pile.batch.columns.items() if pile.batch.write_ins else ():
             if is_write_in(heading):  # the name is read, and not what stands in brackets behind it
                 cells = table.codes[at, pile.batch.rows]

@@ -43,6 +43,15 @@ def other_marks(tables: Sequence[Grid], piles: Sequence[Pile]) -> dict[Cell, str
     return found
 
 
+def tells_marks_alone(text: str, contest: Contest) -> bool:
+    """Tell whether `other_marks` holds all of a text against its row: a sign, names, and no other word."""
+    rest = fold(text)
+    named, _ = _said(rest, contest)
+    for at in named:
+        rest = rest.replace(fold(contest.candidates[at].name), "")
+    return bool(named) and _SIGN.fullmatch(rest.rstrip("、,，和与及/")) is not None
+
+
 def _said(text: str, contest: Contest) -> tuple[list[int], bool]:
     """Return of whom a text tells the mark, and whether that withholds approval. Of one person it is the last sign; of
     several there must be one sign, and no word between their names."""

@@ -48,6 +48,8 @@ def test_a_list_in_another_order_than_the_headings(
     ("order", "title", "name", "told"),
     [
         (EXCHANGED, "姓名", "{1}", True),
+        ((0, 5, 2, 3, 4, 1, 6), "姓名", "{1}", True),
+        ((1, 0, 3, 2, 5, 4, 6), "姓名", "{1}", False),
         (SHUFFLED, "姓名", "{1}", False),
         (SHUFFLED, "按姓氏笔画", "{1}", True),
         (SHUFFLED, "姓名", "{0}.{1}", True),

@@ -38,7 +38,11 @@ def test_running_figures_are_ballot_numbers(corner: Sequence[str], numbers: Iter
     assert votes(counted(tmp_path, corner, numbers)) == VOTES
 
 
-@pytest.mark.parametrize("sizes", [(30, 12, 5, 2, 1), (1, 2, 3, 5, 40), (41, 42)])
+def test_a_few_figures_are_ballot_numbers_from_one_on(tmp_path: Path) -> None:
+    assert votes(counted(tmp_path, ("姓名", "意见"), range(1, 4))) == {"王小满": 3, "周谷雨": 2, "马立春": 1}
+
+
+@pytest.mark.parametrize("sizes", [(30, 12, 5, 2, 1), (1, 2, 3, 5, 40), (41, 42), (41, 42, 43, 44)])
 def test_other_figures_are_asked_about(sizes: Sequence[int], tmp_path: Path) -> None:
     [problem] = (one for one in counted(tmp_path, ("姓名", "意见"), sizes).json["problems"] if one["code"] == "T331")
     assert problem["place"].endswith("B2")

@@ -23,6 +23,10 @@ _DATE = regex(  # as it is stored, and as it is shown, which is what a .csv gets
 )
 _TWO_NUMBERS = regex(r"(?<=\d)\s+(?=\d)(?!\d{3})|(?<=[①-⑳])\s*(?=[①-⑳])")  # 3 5 is not 35; 1 005 is 1005
 _OF_A_RESULT = regex(r"半数|过半|[当落]选|得票|名次|排名|[第前后]\d+[名位]|[≥＞>]\s*\d+票|\d票以上")
+WITHHELD = (
+    "不赞成|不同意|反对|弃权|[划涂]掉|划去?|[不未没][选投]|差(?!额)"  # heaps are called after whom they leave out
+)
+_OF_A_HEAP = regex(rf"(?>{WITHHELD})(?!票|人?数|[合小总]计)\w\w.*|零散|散票|其[他余]|全(选|赞成)")
 _NUMBERING = regex(r"[\dA-Za-z]")
 # 7号, 第7号, 7., No.7 and #7 are 7, and so is what somebody noted beside it: 7补录, 7（作废）, 7*
 _WORDED = regex(
@@ -129,8 +133,11 @@ def plain_numbers(texts: Sequence[str]) -> Rows | None:
     return np.fromstring(" ".join(texts), dtype=np.int64, sep=" ")
 
 
-def check_numbers(grid: Grid, column: int, rows: Rows) -> list[Problem]:
-    """Return the problems of the numbers in a column: T343 no number of a ballot, T344 one number twice."""
+def check_numbers(grid: Grid, column: int, rows: Rows, *, of_heaps: bool = False) -> list[Problem]:
+    """Return the problems of the numbers in a column: T343 no number of a ballot, T344 one number twice.
+
+    Those `of_heaps` may be words that say how a heap is marked.
+    """
     texts = [grid.texts[code] for code in grid.codes[column, rows].tolist()]
     whole = plain_numbers(texts)
     if whole is not None and _all_differ(whole):
@@ -138,7 +145,7 @@ def check_numbers(grid: Grid, column: int, rows: Rows) -> list[Problem]:
     found = zip(rows.tolist(), texts, strict=True)
     filled = [(row, text.strip()) for row, text in found if text.strip()]
     mangled = [(row, text) for row, text in filled if is_mangled(text)]
-    wordy = wordy_numbers(filled)
+    wordy = [one for one in wordy_numbers(filled) if not (of_heaps and _OF_A_HEAP.fullmatch(one[1]))]
     first: dict[int | str, int] = {}
     seen = [(row, text, first.setdefault(number_key(text), row)) for row, text in filled]
     twice = [again for again in seen if again[0] != again[2]] if len(first) < len(seen) else []

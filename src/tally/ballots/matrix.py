@@ -117,7 +117,8 @@ def read_matrix(
     problems += unlabelled_sums(grid, rows, headings.number, headings.candidates)
     if headings.number is not None:
         told = {problem.place for problem in found if problem.code == "T343"}
-        numbered = (problem for problem in check_numbers(grid, headings.number, rows) if problem.place not in told)
+        checked = check_numbers(grid, headings.number, rows, of_heaps="times" in headings.of_ballot)
+        numbered = (problem for problem in checked if problem.place not in told)
         problems += [problem for problem in numbered if not ((doubles or stretch) and problem.code == "T344")]
     marks, folded, unread = _marks(grid, headings, rows, method, contest.seats)
     void, unexplained = read_void(grid, headings, rows)

@@ -6,6 +6,7 @@ from collections import defaultdict
 from collections.abc import Iterable
 from itertools import accumulate, pairwise
 
+from tally.ballots.ballot_numbers import WITHHELD
 from tally.counting.seen_numbers import Numbers
 from tally.domain.regex import regex
 
@@ -13,6 +14,7 @@ MOST_IN_A_ROW = 3  # numbers that are told one by one
 _OF_A_TEAM = regex(r"^\w\W?$|[\d组团箱]")  # before a number; the ballots that lack may then be another team's
 LAST_DIGITS = regex(r"(?s)(.*?)(\d{1,9})号?")
 _NOTED = regex(r"(\d{1,9})(?:\([^\d组团]+\)|×\d{1,4})")  # 41（流动）, 60×6
+_OF_CANDIDATES = regex(WITHHELD)  # the figures in 差8、9号 number no ballots
 _HUNDRED = 100
 _A_TEAM = 5  # no other team has so many times fewer ballots than the one before it
 
@@ -108,7 +110,7 @@ def _by_prefix(parts: Iterable[Numbers]) -> tuple[_Runs, dict[str, int]]:
         for text in part.texts:
             if ending := _NOTED.fullmatch(text):
                 noted.append(int(ending[1]))
-            elif ending := LAST_DIGITS.fullmatch(text):
+            elif (ending := LAST_DIGITS.fullmatch(text)) and not _OF_CANDIDATES.match(text):
                 series = ending[1].upper() if any(map(str.isalnum, ending[1])) else ""  # a star only points at a number
                 runs[series].append((int(ending[2]), int(ending[2]) + 1))
                 widths |= {series: len(ending[2])} if series and ending[2].startswith("0") else {}

@@ -7,7 +7,7 @@ from collections import Counter
 from collections.abc import Iterable, Sequence
 from itertools import pairwise, takewhile
 
-from tally.ballots.ballot_numbers import number_key
+from tally.ballots.ballot_numbers import WITHHELD, number_key
 from tally.ballots.heaps.heap_sizes import MOST_KINDS
 from tally.domain.legend import fold
 from tally.domain.regex import regex
@@ -131,7 +131,7 @@ def _without_prefixes(numbers: Sequence[str]) -> Sequence[str]:
     (['1', '2', '3-8'], ['A1-1', 'A1-2'])
     """
     bare = [text.rstrip("0123456789") for text in numbers]
-    known = {one for one in {*bare} if one.isalpha()}
+    known = {one for one in {*bare} if one.isalpha() and not re.fullmatch(WITHHELD, one)}  # 差3、5 names people
     if not len(numbers) > sum(map(known.__contains__, bare)) > len(numbers) // 2:
         return numbers
     firsts = (re.split(r"\d", text, maxsplit=1)[0] for text in numbers)

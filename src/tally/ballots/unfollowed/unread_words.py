@@ -35,7 +35,7 @@ from tally.ballots.unfollowed.explained import (
     unexplained,
 )
 from tally.ballots.unfollowed.harmless import DISAGREES, is_harmless
-from tally.ballots.unfollowed.noted_marks import other_marks
+from tally.ballots.unfollowed.noted_marks import other_marks, told_of_other_marks
 from tally.ballots.unfollowed.noted_numbers import of_spare_ballots, other_numbers
 from tally.ballots.unfollowed.pointed_notes import points, texts_around
 from tally.ballots.unfollowed.routine_words import is_routine, objects
@@ -144,8 +144,10 @@ def unread_words(
     cells |= {cell: text for cell, text in lone.items() if cell not in read}
     margins = [text for text in grid.margins if is_note(text) or of_votes(text, contests, written)]
     if tables:
-        cells = unexplained(cells, piles) | other_marks(tables, piles) | other_numbers(tables, piles)
-    return not_followed(grid, cells, margins)
+        cells = unexplained(cells, piles) | other_numbers(tables, piles)
+    against = other_marks(tables, piles)
+    cells = {cell: text for cell, text in cells.items() if cell not in against}
+    return [*told_of_other_marks(grid, against), *not_followed(grid, cells, margins)]
 
 
 def _notes(rows: Iterable[dict[Cell, str]], names: Sequence[str], *, wide: bool) -> Iterator[tuple[Cell, str]]:

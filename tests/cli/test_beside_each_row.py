@@ -48,6 +48,60 @@ def test_the_name_of_a_heap(heading: str, name: str, warned: bool, shown: bool, 
     assert (f"A2“{name}”" in run.err, f"“{name}”×1" in run.account) == (warned, shown), run.err
 
 
+@pytest.mark.parametrize(
+    ("name", "against"),
+    [
+        ("差4、5号", ""),
+        ("划45", ""),
+        ("差5号", ""),
+        ("差1", ""),  # or one too few
+        ("差6、7号", ""),  # nobody stands there
+        ("差3、5号", "马立春录的是赞成"),
+        ("划掉第1号", "王小满录的是赞成"),
+        ("划52", "周谷雨录的是赞成"),
+        ("3和4不选", "马立春录的是赞成"),
+        ("差何秋分、马立春", "马立春录的是赞成"),
+    ],
+)
+def test_a_heap_called_after_places_on_the_ballot(name: str, against: str, tmp_path: Path) -> None:
+    rows = [(name, *USUAL, 20), ("差3和5", *"○○×○×", 9), ("差周谷雨", *"○×○×○", 4), ("零散", *"×○○○×", 1)]
+    said = counted(tmp_path, [("票型", *NAMES, "张数"), *rows]).err
+    assert (f"A2“{name}”（{against}）" in said, said.count("注意")) == (bool(against), bool(against)), said
+
+
+def test_a_remark_names_the_mark_it_contradicts(tmp_path: Path) -> None:
+    rows = [(at, *marks, "") for at, marks in enumerate(MIXED, start=1)]
+    said = counted(tmp_path, [("票号", *NAMES, "备注"), *rows, (31, *USUAL, "复核：何秋分○")]).err
+    assert "G32“复核：何秋分○”（何秋分录的不是赞成）" in said
+    assert said.count("复核：") == 1
+
+
+@pytest.mark.parametrize(
+    ("label", "times"), [("差马立春", False), ("示例", True), ("不赞成合计", True), ("差额", True)]
+)
+def test_other_words_among_numbers_are_no_heap(label: str, times: bool, tmp_path: Path) -> None:
+    rows = [("票号", *NAMES, "张数"), (1, *USUAL, 20), (label, *"○○×○×", 9), (2, *"○×○×○", 4)]
+    path = a_workbook(tmp_path / "票.xlsx", {"党委委员": [row[: 6 + times] for row in rows]})
+    assert tally("count", path, "--seats", 3, cwd=tmp_path).status == 1
+
+
+@pytest.mark.parametrize(("heading", "usual"), [("状态", "有效"), ("监票人", "江月明"), ("复核人", "石林泉")])
+@pytest.mark.parametrize(
+    ("bare", "told"),
+    [
+        (["○○×○×", USUAL], True),
+        (["○○○○×", (*USUAL, "", "非本次选票")], False),  # these do not count anyway
+        ([USUAL, "○○×○×"] * 6, False),
+    ],
+)
+def test_ballots_that_nobody_passed(
+    heading: str, usual: str, bare: Sequence[Sequence[str]], told: bool, tmp_path: Path
+) -> None:
+    rows = [(at, *row) for at, row in enumerate((*bare, *((*marks, usual) for marks in MIXED)), start=1)]
+    said = counted(tmp_path, [("票号", *NAMES, heading, "整票无效"), *rows]).err
+    assert (f"“{heading}”一列别的行都填了，有2行空着：G2、G3" in said, "别的行都填了" in said) == (told, told), said
+
+
 def test_a_flawed_heap_that_is_void(tmp_path: Path) -> None:
     rows = [("未盖章的票", *USUAL, 2, "非本次选票"), ("差马立春", *"○○×○×", 9), ("差周谷雨", *"○×○×○", 4)]
     assert "T885" not in counted(tmp_path, [("票型", *NAMES, "张数", "整票无效"), *rows]).err

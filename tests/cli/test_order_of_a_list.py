@@ -159,3 +159,21 @@ def test_ranks_are_no_order_of_a_list(tmp_path: Path) -> None:
     )
     run = tally("verify-margin", cwd=tmp_path)
     assert (run.status, "T278" in run.err) == (0, False), run.err
+
+
+@pytest.mark.parametrize(
+    ("title", "names", "told"),
+    [
+        ("候选人按姓氏笔画为序", "马立春 王小满 何秋分 周谷雨 陈大雪", True),
+        ("候选人按姓氏笔画为序", "马立春 王小满 何秋分 陈大雪 周谷雨", False),
+        ("候选人按姓氏笔画为序", "周谷雨 陈大雪 何秋分 马立春 王小满", False),  # the leaders stand first
+        ("候选人按姓氏笔画为序", "马立春 王小满 周谷雨 陈大雪 何秋分", False),  # as many strokes
+        ("候选人不按姓氏笔画排", "马立春 王小满 何秋分 周谷雨 陈大雪", False),
+        ("党委委员选票", "马立春 王小满 何秋分 周谷雨 陈大雪", False),
+    ],
+)
+def test_headings_said_to_be_in_stroke_order(title: str, names: str, told: bool, tmp_path: Path) -> None:
+    rows = [(at, *marks) for at, marks in enumerate(("○○○××", "○○×○×", "○×○×○", "○○○××", "×○○○×"), start=1)]
+    path = a_workbook(tmp_path / "票.xlsx", {"党委委员": [(title,), ("票号", *names.split()), *rows]})
+    said = tally("count", path, "--seats", 3, cwd=tmp_path).err
+    assert ("周谷雨却在陈大雪前面" in said, "T219" in said) == (told, told), said

@@ -34,7 +34,7 @@ def against_checks(grid: Grid, headings: Headings, rows: Rows, pile: Pile) -> It
     if (column := headings.remark) is not None:
         says = partial(_cells_that, grid, grid.codes[column, rows])
         bare = rows[says("".__eq__) & ~pile.void].tolist() if 2 * says(_SOUND.fullmatch).sum() > len(rows) else []
-        yield from _passed_over(grid, column, grid.text(headings.row, column).strip(), bare, len(rows))
+        yield from left_unticked(grid, column, grid.text(headings.row, column).strip(), bare, len(rows))
     for column in headings.checks:
         heading = grid.text(headings.row, column).strip()
         asks, says = folded(heading), partial(_cells_that, grid, grid.codes[column, rows])
@@ -47,7 +47,7 @@ def against_checks(grid: Grid, headings: Headings, rows: Rows, pile: Pile) -> It
             short = says(_SHORT.fullmatch) & _leave_a_seat(pile)
             wrong = ~(sound | short | says(_agrees) | (unsound & pile.void))
             remedy = say("对照选票改好这一行，再把这一格改成“√”或清空")
-            yield from _passed_over(grid, column, heading, rows[empty & ~pile.void].tolist(), len(rows))
+            yield from left_unticked(grid, column, heading, rows[empty & ~pile.void].tolist(), len(rows))
         else:
             sound |= says(_NO.fullmatch)
             wrong = ~sound & ~empty & ~pile.void
@@ -70,7 +70,7 @@ def _cells_that(grid: Grid, codes: Codes, fit: Callable[[str], object]) -> Flags
     return np.asarray(grid.among([code for code in grid.used(codes) if fit(fold(grid.texts[code]))])[codes])
 
 
-def _passed_over(grid: Grid, column: int, heading: str, rows: list[int], ballots: int) -> Iterator[Problem]:
+def left_unticked(grid: Grid, column: int, heading: str, rows: list[int], ballots: int) -> Iterator[Problem]:
     """Warn of the few ballots that have no tick where nearly all have one: the checker may not have passed them."""
     if 0 < _FEW * len(rows) <= ballots:
         cells = tuple(grid.address(row, column) for row in rows[:_NAMED])

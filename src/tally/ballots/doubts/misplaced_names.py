@@ -6,17 +6,22 @@ The marks and figures cannot show it. What else the sheet says beside a name can
 from __future__ import annotations
 
 from collections.abc import Iterator
+from itertools import pairwise
 
 import numpy as np
 
+from tally.ballots.heading_words import HEADER_WITHIN
 from tally.domain.election import Contest
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
+from tally.domain.regex import regex
 from tally.names.normalise import name_key
 from tally.names.titles import LONGEST
 from tally.sheets.grid import Grid
 
 _NEAR = 4  # cells behind or below a name
+_LEADERS = 3  # a secretary and two deputies may stand first
+_BY_STROKES = regex("(?<![不未没非])[按以依]照?姓[氏名]笔[画划]")
 
 
 def misplaced_names(grid: Grid, contest: Contest) -> Iterator[Problem]:
@@ -60,6 +65,28 @@ def numbered_otherwise(grid: Grid, contest: Contest) -> Iterator[Problem]:
             found = say("姓名前面的序号，与各行的先后不同；已照姓名计")
             remedy = say("对照选票，看姓名是不是单独排过序、粘贴错了行；没有错的不用改")
             yield warning("T219", grid.place(row, column - 1), found, remedy)
+
+
+def not_by_strokes(grid: Grid, contest: Contest) -> Iterator[Problem]:
+    """Warn where a sheet says that its names are in stroke order, and behind the leaders they are not (T219).
+
+    `contest` has the sheet's order. Only the surnames' numbers of strokes are compared: ties are settled in many ways.
+    """
+    if not grid.rows_with(_BY_STROKES.search, HEADER_WITHIN, digits=False):
+        return
+    from tally.names.strokes import StrokeTable
+
+    counts = StrokeTable.load().counts
+    rest = [who for who in contest.candidates[_LEADERS:] if who.key[:1] in counts]
+    for before, who in pairwise(rest):
+        if counts[before.key[0]] > counts[who.key[0]]:
+            found = say(
+                "表上写着按姓氏笔画排，{before}却在{name}前面：选票要是按笔画排的，照位置录入就录错了人",
+                before=before.name,
+                name=who.name,
+            )
+            yield warning("T219", grid.place(), found, say("拿几张原票对照：照位置录的，改正表头；照姓名录的，不用改"))
+            return
 
 
 def fetched_names(grid: Grid, contest: Contest) -> Iterator[Problem]:

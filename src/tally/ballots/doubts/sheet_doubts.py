@@ -17,13 +17,19 @@ from tally.ballots.by_hand.void import more_void, other_number
 from tally.ballots.by_hand.write_in_total import write_in_total
 from tally.ballots.doubts.for_both import meant_for_both
 from tally.ballots.doubts.made_up import made_up
-from tally.ballots.doubts.misplaced_names import fetched_names, misplaced_names, numbered_otherwise, two_names
+from tally.ballots.doubts.misplaced_names import (
+    fetched_names,
+    misplaced_names,
+    not_by_strokes,
+    numbered_otherwise,
+    two_names,
+)
 from tally.ballots.doubts.passed_over import of_another_committee, passed_over
 from tally.ballots.doubts.running_numbers import copied_with_their_numbers, deleted_with_their_numbers, perhaps_retyped
 from tally.ballots.doubts.set_apart import set_apart
 from tally.ballots.doubts.slid_rows import slid_rows, with_short_rows
 from tally.ballots.doubts.struck_elsewhere import struck_elsewhere
-from tally.ballots.doubts.unsigned_rows import unsigned_rows
+from tally.ballots.doubts.unsigned_rows import unpassed_rows, unsigned_rows
 from tally.ballots.hand_spellings import ELECTED
 from tally.ballots.heaps.equal_ballots import left_empty
 from tally.ballots.layouts.forms.margins import from_its_headings
@@ -168,6 +174,7 @@ def _names(
     headed = [part for part in parts if part.layout not in ("names", "exceptions", "long", "ranked")]
     yield from (one for part in headed for one in two_names(grid, part.contest))
     yield from [one for part in headed for one in fetched_names(grid, part.contest)][:1]
+    yield from () if election.title else (one for part in headed for one in not_by_strokes(grid, part.contest))
     yield from (one for pile in piles for one in number_skipped(grid, pile.contest, election))
     yield from other_committee(grid, parts[0].contest) if len(parts) == 1 else ()
     yield from requalified(grid, [part.contest for part in parts], election)
@@ -226,6 +233,6 @@ def _rows(sheet: ReadSheet, piles: Sequence[Pile]) -> Iterator[Problem]:
         yield from (*deleted_with_their_numbers(grid, piles[0]), *perhaps_retyped(grid, piles[0]))
         for table, pile in zip(sheet.tables(piles), piles, strict=False):
             yield from left_empty(table, pile.batch)
-    yield from unsigned_rows(sheet.whole, piles[0])
+    yield from [*unsigned_rows(sheet.whole, piles[0]), *unpassed_rows(sheet.whole, piles[0])][:1]
     yield from made_up(sheet.whole, [pile.batch for pile in piles], election)
     yield from doubtful_answers(from_its_headings(grid), election) or copied_with_their_numbers(grid, piles)

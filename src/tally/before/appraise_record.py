@@ -15,10 +15,10 @@ from tally.before.appraisal import (
     below_two_thirds,
     count_appraisal,
     over_one_third,
-    read_appraisal_counts,
     read_appraisal_slips,
     score,
 )
+from tally.before.appraise_counts import read_appraisal_counts
 from tally.before.appraise_file import Appraisal, Scale, Subject, read_appraisal
 from tally.before.groups import entered_problems
 from tally.before.participants import collected_problem, counted_problems, two_thirds

@@ -20,7 +20,7 @@ from tally.domain.count import AnyPile
 from tally.domain.message import say
 from tally.domain.problem import Problem, place, warning
 from tally.sheets.grid import Grid
-from tally.sheets.markup.package import BROKEN
+from tally.sheets.markup.archive import BROKEN
 from tally.sheets.markup.sheet_scan import FORMULA_ROWS
 from tally.sheets.table import address
 

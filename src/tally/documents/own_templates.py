@@ -20,7 +20,7 @@ from tally.documents.words.sentences import BLANK
 from tally.domain.installed import installing
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems, error
-from tally.sheets.markup.package import BROKEN
+from tally.sheets.markup.archive import BROKEN
 from tally.sheets.shown.word_seen import seen
 
 FOLDER = "templates"

@@ -12,7 +12,7 @@ from xml.etree.ElementTree import ParseError
 
 from tally.domain.problem import Problems
 from tally.domain.text_file import json_as_written, recoded
-from tally.sheets.markup.package import BROKEN
+from tally.sheets.markup.archive import BROKEN
 
 _QUOTED = 12
 DAMAGED = (*BROKEN, LookupError, TypeError, AttributeError, ParseError, csv.Error, Problems)

@@ -24,7 +24,7 @@ from tally.records.seal import files_beside
 from tally.records.sealed.printed_values import replaced_codes
 from tally.records.store import FILE, REPLACED, SCANS, as_typed, read_record
 from tally.records.vote_chain import seen_from
-from tally.sheets.markup.package import BROKEN
+from tally.sheets.markup.archive import BROKEN
 from tally.sheets.zip_entry import content_of
 
 ENTRIES = ("ballots", "second")

@@ -17,7 +17,7 @@ from zipfile import ZipFile
 from tally.domain.problem import Problems
 from tally.records import journal
 from tally.records.atomic import write_atomically
-from tally.sheets.markup.package import BROKEN
+from tally.sheets.markup.archive import BROKEN
 from tally.sheets.zip_entry import content_of, zip_entry
 
 FILE = "compared.zip"

@@ -22,7 +22,7 @@ from tally.domain.kinds import Stage
 from tally.domain.problem import Problem, Problems
 from tally.domain.regex import regex
 from tally.sheets.grid import grid_of_rows
-from tally.sheets.markup.package import Archive
+from tally.sheets.markup.archive import Archive
 from tally.sheets.paths import SheetPath
 
 _MOST_BYTES, _MOST_LETTERS = 1 << 24, 1 << 18

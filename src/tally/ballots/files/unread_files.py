@@ -17,7 +17,7 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
 from tally.folder.election import FILE as ELECTION
-from tally.sheets.markup.package import BROKEN
+from tally.sheets.markup.archive import BROKEN
 from tally.sheets.paths import SheetPath
 
 _TYPED = SHEETS | {"", ".toml", ".txt", ".md", ".rtf", ".doc", ".docx", ".wps"}  # a scan is of what was signed

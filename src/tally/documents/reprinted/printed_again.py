@@ -44,7 +44,7 @@ from tally.records.seal import as_sealed
 from tally.records.sealed.cut_short import CUT_SHORT, is_cut_short
 from tally.records.store import FILE as RECORD
 from tally.records.store import REPLACED
-from tally.sheets.markup.package import BROKEN
+from tally.sheets.markup.archive import BROKEN
 from tally.sheets.shown.appearance import but_for, misleads, new_among, of_package
 
 LIKE_OURS = re.compile(r"D\d|当选|公布|公告|结果|名单|名册|报告|选票|封存|得票", re.IGNORECASE)

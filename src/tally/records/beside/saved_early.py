@@ -16,7 +16,7 @@ from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, warning
 from tally.domain.regex import regex
-from tally.sheets.markup.package import Archive
+from tally.sheets.markup.archive import Archive
 
 _MODIFIED = regex(rb"<dcterms:modified[^>]*>(20\d\d-\d\d-\d\d)")
 _MOST_FILES, _MOST_BYTES = 64, 1 << 20

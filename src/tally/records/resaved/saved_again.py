@@ -39,7 +39,7 @@ from tally.records.resaved.cells_shown import (
 from tally.records.resaved.moved_rows import stay_in_their_sums, tables, teams_kept
 from tally.records.store import FILE as RECORD
 from tally.records.store import read_record
-from tally.sheets.markup.package import BROKEN
+from tally.sheets.markup.archive import BROKEN
 from tally.sheets.markup.stored_results import Cell, figures_as_text, of_the_day
 from tally.sheets.shown.appearance import WORKBOOKS, appearance, new_in
 from tally.sheets.shown.beside_cells import FORMULA

@@ -17,7 +17,7 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
 from tally.records.lying_about import TEXTS
-from tally.sheets.markup.package import BROKEN
+from tally.sheets.markup.archive import BROKEN
 
 _PACKED = (".zip", ".rar", ".7z")
 _READABLE = frozenset({*SUFFIXES, *TEXTS, ".toml"})

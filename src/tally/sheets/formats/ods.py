@@ -19,7 +19,8 @@ from tally.sheets.formats.ods_sheet import MOST_COLUMNS, Row, Sheet, put_cell, p
 from tally.sheets.formats.ods_styles import Styles
 from tally.sheets.formats.stored import StoredSheet
 from tally.sheets.looks.page_margins import LONGEST
-from tally.sheets.markup.package import BROKEN, MOST_SHEETS, NO_SHEETS, SAVE_AGAIN, Archive
+from tally.sheets.markup.archive import BROKEN, SAVE_AGAIN, Archive
+from tally.sheets.markup.package import MOST_SHEETS, NO_SHEETS
 from tally.sheets.markup.sheet_scan import CHUNK
 from tally.sheets.table import Flaw
 

@@ -29,7 +29,8 @@ from tally.sheets.formats.xls_looks import (
 from tally.sheets.looks.cell_looks import Look
 from tally.sheets.looks.colours import Dress
 from tally.sheets.looks.page_margins import margin_words
-from tally.sheets.markup.package import MOST_SHEETS, NO_SHEETS, SAVE_AGAIN
+from tally.sheets.markup.archive import SAVE_AGAIN
+from tally.sheets.markup.package import MOST_SHEETS, NO_SHEETS
 from tally.sheets.markup.sheet_scan import FORMULA_ROWS, LEAST_HEIGHT, Scan
 from tally.sheets.table import Area, Flaw, cell_text
 

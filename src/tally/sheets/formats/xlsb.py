@@ -22,7 +22,8 @@ from tally.sheets.looks.cell_looks import PLAIN
 from tally.sheets.looks.colours import MOST_ROWS
 from tally.sheets.looks.notes import Notes
 from tally.sheets.looks.styles import Looks, Parts
-from tally.sheets.markup.package import MOST_SHEETS, NO_SHEETS, SAVE_AGAIN, Archive
+from tally.sheets.markup.archive import SAVE_AGAIN, Archive
+from tally.sheets.markup.package import MOST_SHEETS, NO_SHEETS
 from tally.sheets.markup.sheet_scan import FORMULA_ROWS, LEAST_HEIGHT, Scan
 from tally.sheets.panics import panics_as_errors
 from tally.sheets.table import Area, Flaw, cell_text

@@ -10,7 +10,7 @@ from pathlib import Path
 
 from tally.domain.problem import Problems
 from tally.domain.regex import regex
-from tally.sheets.markup.package import Archive
+from tally.sheets.markup.archive import Archive
 
 _CREATED = regex(rb"<(?:dcterms:created|meta:creation-date)[^>]*>([-\d:T]{19})")
 _COMPOUND = b"\xd0\xcf\x11\xe0"

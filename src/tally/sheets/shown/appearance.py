@@ -18,8 +18,8 @@ from zipfile import ZipFile, is_zipfile
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems
 from tally.domain.regex import regex
+from tally.sheets.markup.archive import BROKEN
 from tally.sheets.markup.known_parts import BOOK, local, strange_elements, strange_links
-from tally.sheets.markup.package import BROKEN
 from tally.sheets.markup.stored_results import doubted_results
 from tally.sheets.shown.cell_traits import cell_traits, spaces_round
 from tally.sheets.shown.fonts import is_ordinary, shows_other_signs

@@ -18,7 +18,7 @@ from zipfile import ZipFile
 
 from tally.domain.frozen import frozen
 from tally.domain.regex import regex
-from tally.sheets.markup.package import stands_behind
+from tally.sheets.markup.archive import stands_behind
 from tally.sheets.shown.beside_cells import told_of_file
 from tally.sheets.shown.fonts import shows_other_signs
 from tally.sheets.shown.word_form import WORD, ill_formed

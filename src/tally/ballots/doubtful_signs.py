@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import replace
+from itertools import combinations
 
 import numpy as np
 import numpy.typing as npt
@@ -56,8 +58,10 @@ def doubtful_signs(
             problems += _noughts_and_crosses(
                 grid, rows, both[0], cells(legend.oppose), ones, same=drawn in legend.oppose
             )
-    if len(codes := [own for own, drawn in legend.typed if own.isdecimal() and drawn in legend.oppose]) > 1:
-        problems += _two_codes(grid, codes[:2], *(cells((own,)) for own in codes[:2]))
+    opposing = [own for own, drawn in legend.typed if own.isdecimal() and drawn in legend.oppose]
+    choosing = [own for own, drawn in legend.typed if drawn in legend.approve and not problems]
+    for signs in (opposing, choosing + ["赞成"] * (not grid.coded) if choosing else []):
+        problems += _two_codes(grid, {sign: cells((sign,)) for sign in signs}) if signs[1:] else []
     if method.foreign_marks == "read" and "√" not in legend.meanings and len(ticks := cells(("√",))):
         problems += _among_ticks(grid, rows, ticks, cells(legend.approve))
     if legend.empty is Mark.APPROVE and not problems:
@@ -141,10 +145,16 @@ def _of_one_meaning(grid: Grid, own: str, drawn: str, count: int) -> Problem:
     return warning("T874", grid.place(), found, remedy)
 
 
-def _two_codes(grid: Grid, codes: Sequence[str], one: Cells, other: Cells) -> list[Problem]:
-    """Ask of ballots with two figures that both oppose: one of them does so only in another typist's sheet."""
-    count = int(np.count_nonzero(one.any(axis=0) & other.any(axis=0))) if len(one) and len(other) else 0
-    return [_of_one_meaning(grid, codes[0], codes[1], count)] if count else []
+def _two_codes(grid: Grid, signs: Mapping[str, Cells]) -> list[Problem]:
+    """Ask of ballots with two `signs` of typists for one answer: the rarer means it only in another typist's sheet."""
+    used = sorted((sign for sign in signs if len(signs[sign])), key=lambda sign: -np.count_nonzero(signs[sign]))
+    for usual, rare in combinations(used, 2):
+        if count := int(np.count_nonzero(signs[usual].any(axis=0) & signs[rare].any(axis=0))):
+            remedy = say(
+                "公布以前对照几张选票，看 {sign} 是什么；是别的意思的，改正 typed 或这些格，重新计票", sign=rare
+            )
+            return [replace(_of_one_meaning(grid, usual, rare, count), remedy=remedy)]
+    return []
 
 
 def _drawn_by_electors(

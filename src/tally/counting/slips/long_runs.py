@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from itertools import accumulate, pairwise
+from itertools import accumulate, groupby, pairwise
 from math import comb, perm, prod
 
 import numpy as np
@@ -56,7 +56,8 @@ def long_runs(piles: Sequence[Marks], seats: int) -> Iterator[Run]:
             np.delete(piles[at], np.s_[first - start : last - start], 1),
         )
         cycle = candidate is None and _is_varied(order[first:last])  # which no sorting makes
-        if cycle or (beside.size and not in_heaps(rest, own, 3) and not in_heaps(beside, own, 3)):
+        mixed = beside.size and not in_heaps(rest, own, 3) and not in_heaps(beside, own, 3)
+        if cycle or mixed or (candidate is None and _towers(order, first, last)):
             yield Run(at, range(first - start, last - start), candidate)
     yield from _of_twins(piles, whole)
 
@@ -83,9 +84,21 @@ def longest_equal(piles: Sequence[Marks]) -> Run | None:
     if not runs:
         return None
     _, at, first, last = max(runs)
-    if in_heaps(np.delete(whole, np.s_[first:last], 1), 0, 3):
+    if in_heaps(np.delete(whole, np.s_[first:last], 1), 0, 3) and not _towers(order, first, last):
         return None
     return Run(at, range(first - bounds[at][0], last - bounds[at][0]), None)
+
+
+def _towers(series: np.ndarray, first: int, last: int) -> bool:
+    """Whether a run is twice as long as any other, and its like lies in many places: neighbours in a hall vote alike,
+    so ballots may come in clumps though nobody has made heaps of them.
+
+    >>> [_towers(np.array([*map(int, f"111111{rest}")]), 0, 6) for rest in ("0101100101", "010101", "000010101011")]
+    [True, False, False]
+    """
+    runs = [(way, len([*run])) for some in (series[:first], series[last:]) for way, run in groupby(some.tolist())]
+    scattered = [way for way, _ in runs].count(int(series[first])) >= _A_DRAG
+    return scattered and last - first >= 2 * max(length for _, length in runs)
 
 
 def _is_an_odd_way(whole: Marks, first: int, last: int) -> bool:

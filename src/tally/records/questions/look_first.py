@@ -21,6 +21,7 @@ from tally.domain.pile_name import pile_called
 from tally.domain.problem import Problem
 from tally.records.questions.at_stake import decided_by, is_told, votes_of, within_reach
 from tally.records.questions.like_piles import equal_piles, nearly_equal_piles
+from tally.records.questions.losing_leaders import losing_leaders
 from tally.records.questions.miscopied_lines import perhaps_miscopied
 from tally.records.questions.other_readings import printed_as_listed, unproven_order
 from tally.records.questions.ranked_figures import ranked_figures
@@ -72,6 +73,7 @@ def _order_of_the_paper(canvass: Canvass) -> Iterator[Message]:
     for one in unproven_order(canvass) if canvass.election.title else ():
         yield say("{place}：{found}。{remedy}。", place=one.place, found=one.found, remedy=one.remedy)
     yield from printed_as_listed(canvass)
+    yield from (one for result in canvass.results for one in losing_leaders(result))
 
 
 def _left_out(result: ContestResult) -> Iterator[Message]:

@@ -12,6 +12,7 @@ from itertools import compress
 from math import factorial, prod
 
 from tally.counting.canvass import ContestResult, Pile
+from tally.counting.positions import sorted_by_a_program
 from tally.domain.message import Message, say
 from tally.names.order import sort_names
 from tally.names.strokes import StrokeTable
@@ -45,6 +46,12 @@ def ranked_figures(result: ContestResult, *, listed: bool) -> Iterator[Message]:
                 pile=pile.name,
             )
     yield from _one_team_sorted(result, others)
+    for pile in () if listed else sheets:  # beside a list, T219 says so
+        if sorted_by_a_program([people[who].name for who in pile.lines]):
+            yield say(
+                "对一下签了字的计票单：{pile} 的姓名像是表格软件排过序的。要是只排了姓名一列，票数就安错了人。",
+                pile=pile.name,
+            )
 
 
 def _one_team_sorted(result: ContestResult, unranked: Sequence[Pile]) -> Iterator[Message]:

@@ -1,0 +1,31 @@
+"""Somebody proposed to lead the committee, and not even chosen by half (书记人选没有过半数).
+
+Electors may do that. But marks that stand under the wrong names look just the same, and then no figure is odd in
+itself. Those who count know which it is as soon as they look at one ballot, so this is a sentence and no warning.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from tally.counting.canvass import ContestResult
+from tally.domain.message import Message, say
+from tally.domain.offices import leads_as
+
+
+def losing_leaders(result: ContestResult) -> Iterator[Message]:
+    """Yield one sentence on the first such candidate who has not withdrawn, where enough others have a majority."""
+    contest, count = result.contest, result.count
+    if count is None or sum(2 * one.approve > count.valid for one in count.candidates) < result.places:
+        return
+    for who, figures in zip(contest.candidates, count.candidates, strict=True):
+        office = leads_as(contest, who)
+        if office and 2 * figures.approve <= count.valid and who.name not in (contest.withdrawn or ()):
+            yield say(
+                "看几张{office}原票：{post}人选{name}只有{votes}票。符号与表头错了列、录反了方向，也是这个样子。",
+                office=contest.office,
+                post=office,
+                name=who.name,
+                votes=figures.approve,
+            )
+            return

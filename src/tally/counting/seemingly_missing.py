@@ -205,12 +205,15 @@ def _lacking_among(sheets: Iterable[str]) -> list[str]:
 
 
 def _lacking_otherwise(files: Sequence[str]) -> list[str]:
-    """Return what lacks among teams' folders, or among three files and more that are numbered."""
+    """Return what lacks among teams' folders, or among files that are numbered; of two, those with small numbers."""
     folders = {name for file in files if re.search(ONE_TEAM, name := PurePosixPath(file).parent.name)}
     names = {normalize("NFKC", PurePosixPath(file).stem.translate(PLAIN_NUMERALS)) for file in files}
     alike = len({NUMERAL.sub("", name) for name in names}) == 1 or all(re.fullmatch(r"\d\D+", name) for name in names)
-    numbered = len(names) > 2 and alike
+    numbered = len(names) > 1 and alike
     lacking = lacking_in_series(folders if len(folders) > 1 else names if numbered else ())
+    if len(names) == 2 and not alike:  # each with its typist's name
+        starts = [found[0] for name in names if (found := re.match(r"[^\W\d]+\d(?=\D+$)", name))]
+        lacking = lacking or [f"{one}…" for one in lacking_in_series(starts)]
     return lacking if len(lacking) < len(files) else []  # else they are days, or first 票号
 
 

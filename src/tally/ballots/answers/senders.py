@@ -88,7 +88,9 @@ def own_codes(grid: Grid) -> Iterator[tuple[int, dict[int, str]]]:
             continue
         who = _senders(grid, column)
         times = Counter(who.values())
-        coded = _FREE.search(heading) or all(map(_A_CODE.fullmatch, times)) or _are_names(times)
+        written = (grid.text(row, column).strip() for row in who)  # with the noughts of 0007
+        coded = _FREE.search(heading) or _are_names(times)
+        coded = coded or all(map(_A_CODE.fullmatch, times)) or all(map(_A_CODE.fullmatch, written))
         coded = coded or all(map(_A_SEAT.fullmatch, times))
         if coded and 4 * len(times) > 3 * len(who):  # what many have is the form's word for nobody
             yield column, {row: text for row, text in who.items() if times[text] <= _AGAIN}

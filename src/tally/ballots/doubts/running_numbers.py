@@ -62,7 +62,9 @@ def deleted_with_their_numbers(grid: Grid, pile: Pile) -> Iterator[Problem]:
         texts = {text.strip() for text in grid.column_texts(column, rows[0])}
         numbers = {int(text) for text in texts if text.isdecimal() and len(text) < 5}
         lacking = [str(one) for one in range(min(numbers, default=0), max(numbers, default=0)) if one not in numbers]
-        if 0 < _MOSTLY * len(lacking) <= len(numbers) and not texts >= {*(pile.batch.numbers or ["?"])}:
+        resumed = [one for one in numbers if one - 1 not in numbers and one > min(numbers)]
+        cut_out = len(resumed) == 1 and resumed[0] % 10 != 1 and len(lacking) <= 2 * len(numbers)  # teams begin at 51
+        if (cut_out or 0 < _MOSTLY * len(lacking) <= len(numbers)) and not texts >= {*(pile.batch.numbers or ["?"])}:
             found = say("这一列的编号少了{numbers}：可能删去过几行", numbers=in_short(lacking))
             remedy = say("对照选票查找漏录的票，核对实到人数和收回张数")
             yield warning("T872", grid.place(rows[0] - 1, column), found, remedy)

@@ -30,6 +30,7 @@ def doubted_sizes(
     twice (T883): in the sheet, or in one of the `teams` that its rows name."""
     return [
         *_added_up(grid, column, rows, times),
+        *_sum_of_the_others(grid, column, rows, times),
         *(_against_numbers(grid, column, rows, batch.numbers, times) if batch.numbers else ()),
         *_odd_heaps(grid, column, rows, times),
         *_forgotten(grid, column, rows, times),
@@ -44,6 +45,15 @@ def _added_up(grid: Grid, column: int, rows: Rows, times: Rows) -> Iterator[Prob
         found = say("张数一行比一行多，像是累计数：那样共{last}张，现在计作{count}张", **figures)
         remedy = say("是累计数的，改填每一摞自己的张数；确是从少到多排的，不用改")
         yield warning("T857", grid.place(int(rows[0]), column), found, remedy)
+
+
+def _sum_of_the_others(grid: Grid, column: int, rows: Rows, times: Rows) -> Iterator[Problem]:
+    """Warn of a last heap as large as all above it (T857): 自动求和 was pressed one row too high. Heaps laid out from
+    the smallest up end so by chance."""
+    above = times[:-1]
+    if len(above) >= _RISING and above.max() > 1 and times[-1] == above.sum() and (np.diff(above) < 0).any():
+        found = say("这一摞的张数{count}正好是上面各摞之和，像是合计，却当作同样的票计入了", count=int(times[-1]))
+        yield warning("T857", grid.place(int(rows[-1]), column), found, say("再数一遍这几摞，改正张数或票号"))
 
 
 def _are_added_up(times: Rows) -> bool:

@@ -36,9 +36,10 @@ _KINDS = TEXTS | {".pdf", ".ofd", ".jpg", ".jpeg", ".png", ".heic", ".bmp", ".rt
 _SAVED_AS = {".htm", ".html", ".mht", ".mhtml", ".xml", ".dif", ".slk", ".dbf", ".prn", ".xps", ".uos", ".numbers"}
 _IN_PLACE_OF_A_SHEET = _KINDS - {".txt", ".md"} | {".lnk", ".url"} | _SAVED_AS
 _NAMED = 5  # files
-_OF_BALLOTS = regex("[选张号废效疑]票|[党纪]委[票0-9]|[列行]录")
+_OF_BALLOTS = regex("[选张号废效疑]票|[党纪]委[票0-9]|[列行]录|票箱|\\d张")
 _OF_THE_COUNT = regex("票|更正|[当落]选")  # in a name
 _A_CORRECTION = regex("更正|勘误|补录|录[错反]|裁定|[废疑]票|无效票|号票")  # in a name
+_OF_A_PART = regex(r"会场|票箱|代表团|计票[单点]|录入表|电脑\d|[\d一二三四五六七八九十甲乙丙丁A-D]小?组")
 _SHORT = 400  # bytes; a longer text is a speech or a method
 _MOST, _BOOKS = 64, 16  # files; workbooks that are opened
 _SMALL, _A_PAGE, _FEW = 1 << 15, 1000, 48  # bytes, cells, filled ones
@@ -125,13 +126,15 @@ def slips_beside(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Unused]:
 
 def among_teams(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Message]:
     """Yield a sentence on what lies among a trial's files of several teams and may be all that came of one more: a
-    shortcut, a photograph; beside a single file, half a download. Where such things outnumber the teams, the folder
-    serves other ends as well."""
+    shortcut, a photograph; beside a single file, half a download or what is called after a team or a box. Where such
+    things outnumber the teams, the folder serves other ends as well."""
     files = {Path(pile.name.partition(" › ")[0]) for result in canvass.results for pile in result.piles}
     known = {Path(one.place.partition(" › ")[0]) for one in (*canvass.remarks, *said)}
     stems = {file.stem for file in files}
     for home, teams in sorted(Counter(file.parent for file in files).items()):
-        others = put_by_people(Path(), [home], _IN_PLACE_OF_A_SHEET) - known if teams > 1 else set()
+        others = put_by_people(Path(), [home], _IN_PLACE_OF_A_SHEET) - known
+        others |= {*filter(_is_empty, put_by_people(Path(), [home], SHEETS))} - known  # a copy that broke off
+        others = others if teams > 1 else {path for path in others if _OF_A_PART.search(path.stem)}
         others -= {path for path in others if path.stem in stems}  # printed from these
         others |= {*misnamed_workbooks([home], files)} - known  # a download that was not finished
         if 0 < len(others) <= teams:
@@ -139,6 +142,12 @@ def among_teams(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Message]:
 
             if names := tuple(path.as_posix() for path in sorted(others) if not is_a_usual_paper(path)):
                 yield say("旁边的 {files} 没有读。是一个组的票的，要来录入表，一起给出。", files=names[:_NAMED])
+
+
+def _is_empty(path: Path) -> bool:
+    with suppress(OSError):
+        return not path.stat().st_size
+    return False
 
 
 def _is_large(path: Path) -> bool:

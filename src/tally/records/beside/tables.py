@@ -58,7 +58,11 @@ def in_a_table(grid: Grid, election: Election, ruled: Collection[str], counted: 
 
     numbered = grid.rows_with(lambda text: kind_of(text) == "number", HEADER_WITHIN)
     listed = numbered or (len(grid.texts.words) < 3 and len(grid.texts) > len(grid.texts.words))
-    if listed and (some := piles()) and (beside_numbers(grid, some) or notes_aside(called, some)):
+    said = listed and (some := piles()) and (beside_numbers(grid, some) or notes_aside(called, some))
+    if said and _are_ballots(grid):
+        found = say("这里像是还有一摞选票，表头却不是候选人的姓名，没有计入")
+        yield warning("T879", grid.file, found, say("是这次的票的，表头改成姓名，一起给出；不是的，移走"))
+    elif said:
         yield warning("T511", grid.file, say("这里按票号写着怎样处理，没有读入，计票也不是这样计的"), RULE)
     yield from other_statements([grid], counted(), election) if may_state(grid) else ()
     if "选举办法" in called.sheet and not re.search("预选|上届|草案", called.sheet):
@@ -81,6 +85,12 @@ def in_a_table(grid: Grid, election: Election, ruled: Collection[str], counted: 
         called = called if "另选" in called.sheet else grid
         yield from (replace(one, place=grid.place()) for one in stray_names(called, counted(), election.contests))
     yield from handed_out(grid, election, counted)
+
+
+def _are_ballots(grid: Grid) -> bool:
+    """Tell whether most rows of a table have several approvals; a list of rulings has one answer in each."""
+    approvals = grid.told(lambda text: fold(text) in ("○", "√", "赞成"))[grid.codes].sum(axis=0)
+    return 2 * int(np.count_nonzero(approvals > 2)) > grid.rows
 
 
 def heads_counted(path: Path, shown: str, election: Election, counted: Piles) -> Iterator[Problem]:

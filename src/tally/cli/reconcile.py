@@ -115,7 +115,7 @@ def command(
     if target is not None:
         console.wrote(target)
     files = ([file.path for file in entry.files] for entry in compared.entries)
-    for sentence in of_one_origin(read.folder, *files) if apply and not copies else ():
+    for sentence in of_one_origin(read.folder, *files) if (apply or agree) and not copies else ():
         console.note(sentence)
     show_unused(console, (one for entry in compared.entries for one in entry.unused))
     console.tell(remarks)

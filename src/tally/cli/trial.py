@@ -82,6 +82,7 @@ def try_count(
             canvass, record = count_election(election, paths, second, engine=engine, watch=watch)
     except Problems as refused:  # too few candidates stop no trial, and nobody has given leave
         left = (_of_the_headings(one, paths[0]) for one in refused.problems if one.code != "T403")
+        left = (_of_the_office(one, paths[0]) for one in left)
         raise Problems(_without_a_folder(one, line) for one in left) from None
     strange = [
         one for seen in found.contests for one in unlike_names(seen.candidates, [paths[0]] * len(seen.candidates))
@@ -155,6 +156,13 @@ def _not_as_collected(election: Election, given: Sequence[str] | None) -> Iterat
         entered = contest.collected or 0
         if (collected := numbers.get(contest.id, entered)) != entered:
             yield not_as_collected(contest, entered, collected, "--collected", remedy)
+
+
+def _of_the_office(problem: Problem, file: str) -> Problem:
+    """Name the sheet's name where a problem names the setting that a trial takes from it."""
+    if not problem.place.endswith(" › office"):
+        return problem
+    return replace(problem, place=file, remedy=say("工作表以所选职务命名，如“党委委员”"))
 
 
 def _of_the_headings(problem: Problem, where: str) -> Problem:

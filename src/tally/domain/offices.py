@@ -93,6 +93,13 @@ def kind_named(office: str) -> Kind | None:
     return kinds[0] if len(kinds) == 1 else None
 
 
+def other_kind_named(office: str, kind: Kind) -> Kind | None:
+    """Return the kind that an office's name tells, where that can hardly be elected as the `kind` given."""
+    named = kind_named(office)
+    plain = office.endswith(("党委委员", "纪委委员"))  # no plenary elects these, as it may 常务委员
+    return named if named and named is not kind and (plain or named.electorate == kind.electorate) else None
+
+
 def body_of(office: str, body: str | None) -> Kind | None:
     """Return the committee whose plenary fills a post, as far as the post or else the body's name tells.
 

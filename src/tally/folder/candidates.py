@@ -20,7 +20,15 @@ from tally.domain.regex import regex
 from tally.folder.both_lists import A_SHEET_EACH, ticked_for_the_other
 from tally.folder.candidate_notes import doubting_notes, put_out_of_use
 from tally.folder.columns import Column, Row
-from tally.folder.odd_rows import after_the_end, headed_again, listed_twice, odd_rows, specimens, spelt_twice
+from tally.folder.odd_rows import (
+    after_a_gap,
+    after_the_end,
+    headed_again,
+    listed_twice,
+    odd_rows,
+    specimens,
+    spelt_twice,
+)
 from tally.folder.people import read_people
 from tally.folder.serial_numbers import out_of_line, rearranged, struck_numbers
 from tally.names.misnomers import misnomers
@@ -117,7 +125,9 @@ def read_candidates(table: Table, leaders: Sequence[str] = (), kind: Kind = Kind
     problems += [*listed_twice(table, rows)] or spelt_twice(table, rows)
     unsaid = [row for row in rows if row.number not in said]
     problems += [*odd_rows(table, unsaid)] or specimens(table, unsaid)
-    problems += () if said else [*headed_again(table, rows)] or after_the_end(table, rows)
+    problems += (
+        () if said else [*headed_again(table, rows)] or [*after_the_end(table, rows)] or after_a_gap(table, rows)
+    )
     posts = tuple(post for post in leaders if not any(holds_office(one.post, post, kind) for one in candidates))
     if candidates and posts:
         found = say("名单里没有人拟任{posts}", posts=posts)

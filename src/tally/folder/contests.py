@@ -10,7 +10,7 @@ from tally.domain.election import Contest, Method, ReducedSeats
 from tally.domain.kinds import Kind, Stage
 from tally.domain.message import say
 from tally.domain.numerals import as_stated
-from tally.domain.offices import kind_named, leading_office
+from tally.domain.offices import leading_office, other_kind_named
 from tally.domain.people import Candidate
 from tally.domain.placeholders import unfilled
 from tally.domain.problem import Problem, Problems, error
@@ -94,9 +94,7 @@ def _contest(
     )
     if book is not None and "previous" not in file.values:
         _other_margin(contest, book, f"{path}.fixed_margin", file)
-    named = kind_named(contest.office)
-    plain = contest.office.endswith(("党委委员", "纪委委员"))  # no plenary elects these, as it may 常务委员
-    if named and named is not kind and (plain or named.electorate == kind.electorate):
+    if named := other_kind_named(contest.office, kind):
         found = say("{office}的类别写的是 {kind}：规则、公告和随后的全会都照它", office=contest.office, kind=kind.value)
         file.warn("T130", f"{path}.kind", found, say("写成：{meant}", meant=f'kind = "{named.value}"'))
     elif _is_another_s(contest.body or "", contest.office):

@@ -12,10 +12,11 @@ from tally.domain.text_width import quoted
 from tally.folder.columns import Row, month_of
 from tally.folder.people import FULL_ROWS
 from tally.names.normalise import name_key
-from tally.names.similar import is_respelt
+from tally.names.similar import is_respelt, same_sound
 from tally.sheets.annotations import NO_MORE
 from tally.sheets.table import Table
 
+_LEADERS = 3
 _A_PAGE = 16  # people
 _OF_A_COMMITTEE = 40  # people; among the hundreds of a list of delegates some are called alike
 _PARTICULARS = ("gender", "born", "position", "distinction")
@@ -55,6 +56,19 @@ def after_the_end(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
             return
 
 
+def after_a_gap(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
+    """Warn where several empty rows part a list into two that could each be a committee's (T281). Leaders, who are
+    often set apart so, are fewer."""
+    for above, (before, row) in enumerate(pairwise(rows), 1) if len(rows) <= _OF_A_COMMITTEE else ():
+        between = table.rows[before.number + 1 : row.number]
+        if len(between) > 1 and not any(map(any, between)) and min(above, len(rows) - above) > _LEADERS:
+            facts = {"name": quoted(row["name"]), "count": len(rows) - above}
+            found = say("从“{name}”起的{count}人与上面隔着几个空行，像是另一张名单，也算作了候选人", **facts)
+            remedy = say("是另一张名单的，移到别的工作表；不是的，删去空行")
+            yield warning("T281", table.place(row.number, row.columns["name"]), found, remedy)
+            return
+
+
 def listed_twice(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
     """Warn of two names with one number of an identity card (T281); the number itself is never shown."""
     known: dict[str, Row] = {}
@@ -67,9 +81,14 @@ def listed_twice(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
                 break
 
 
+def _sound_alike(key: str, other: str) -> bool:
+    return len(key) == len(other) and all(map(same_sound, key, other))
+
+
 def spelt_twice(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
     """Warn of two rows that nothing in the list tells apart but a character of the name (T281): one that sounds the
-    same, or any where birth and position are given and are the same. Lists of two hands were put together."""
+    same, or any, or all that sound the same, where birth and position are given and are the same. Lists of two hands
+    were put together."""
     people = [(row, name_key(row["name"])) for row in rows if len(rows) <= _OF_A_COMMITTEE]
     for (first, key), (row, other) in combinations(people, 2):
         given = (column for column in _PARTICULARS if first[column] and row[column])
@@ -84,7 +103,8 @@ def spelt_twice(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
                 yield warning("T281", table.place(row.number, row.columns["name"]), found, remedy)
             continue
         described = all(one["born"] and one["position"] for one in (first, row))
-        if is_respelt(key, other) or (described and len({*key} & {*other}) >= max(len(key), len(other)) - 1):
+        alike = len({*key} & {*other}) >= max(len(key), len(other)) - 1
+        if is_respelt(key, other) or (described and (alike or _sound_alike(key, other))):
             found = say(
                 "{name}与{other}只有写法不同，名单上没有别的区别，算作了两名候选人",
                 name=row["name"],

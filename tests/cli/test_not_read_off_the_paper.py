@@ -99,6 +99,7 @@ def test_a_second_entry_from_the_same_workbook(anew: bool, tmp_path: Path) -> No
     book.properties.created = book.properties.created.replace(year=2020) if anew else book.properties.created
     book.save(tmp_path / "乙.xlsx")
     assert ("出自同一个工作簿" in said(tmp_path, rows(), "--second", "乙.xlsx")) != anew
+    assert ("出自同一个工作簿" in tally("reconcile", "b.xlsx", "乙.xlsx", cwd=tmp_path).err) != anew
 
 
 @needs_office

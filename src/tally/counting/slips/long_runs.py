@@ -57,7 +57,7 @@ def long_runs(piles: Sequence[Marks], seats: int) -> Iterator[Run]:
         )
         cycle = candidate is None and _is_varied(order[first:last])  # which no sorting makes
         mixed = beside.size and not in_heaps(rest, own, 3) and not in_heaps(beside, own, 3)
-        if cycle or mixed or (candidate is None and _towers(order, first, last)):
+        if cycle or mixed or (candidate is None and _towers(order, first, last) and not _by_a_column(beside)):
             yield Run(at, range(first - start, last - start), candidate)
     yield from _of_twins(piles, whole)
 
@@ -99,6 +99,14 @@ def _towers(series: np.ndarray, first: int, last: int) -> bool:
     runs = [(way, len([*run])) for some in (series[:first], series[last:]) for way, run in groupby(some.tolist())]
     scattered = [way for way, _ in runs].count(int(series[first])) >= _A_DRAG
     return scattered and last - first >= 2 * max(length for _, length in runs)
+
+
+def _by_a_column(marks: Marks) -> bool:
+    """Whether ballots were sorted by one candidate's mark: it changes a third as often as it would in a mixed pile."""
+    approved, ballots = marks == int(Mark.APPROVE), marks.shape[1]
+    changes, votes = np.count_nonzero(approved[:, 1:] != approved[:, :-1], axis=1), approved.sum(axis=1)
+    divided = np.minimum(votes, ballots - votes) >= _A_DRAG
+    return bool((divided & (3 * changes * ballots <= 2 * votes * (ballots - votes))).any())
 
 
 def _is_an_odd_way(whole: Marks, first: int, last: int) -> bool:

@@ -12,6 +12,7 @@ from tally.counting.identities import identity_problems
 from tally.counting.kernel import count
 from tally.counting.missing import further_numbers, lacking_alike, number_problem, said_above
 from tally.counting.outcome_problems import outcome_problems
+from tally.counting.patterns import Beside
 from tally.counting.seemingly_missing import skipped_numbers
 from tally.counting.seen_numbers import Numbers
 from tally.counting.slips.exchanged import exchange_problems
@@ -62,6 +63,7 @@ class Pile:
     summed: Summed = field(default_factory=dict, compare=False)
     stretches: tuple[Pile, ...] = field(default=(), compare=False)  # its parts, where only borders show them
     by_number: Marks | None = field(default=None, compare=False)  # `marks` by 票号, where its rows stand otherwise
+    written: Beside = field(default=frozenset(), compare=False)  # the names on the ballots of `marks`
 
     @property
     def lines(self) -> list[int]:

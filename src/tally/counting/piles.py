@@ -112,8 +112,8 @@ def as_pile(pile: PileCount) -> Pile:
     """Return what a canvass keeps of a pile."""
     teams = {team.team: as_pile(team) for team in pile.teams}
     traces = pile.withheld, pile.columns, pile.full, teams, pile.patterns.marks, pile.summed
-    stretches = tuple(map(as_pile, pile.stretches))
-    return Pile(pile.name, pile.count, pile.seen, pile.numbers, *traces, stretches, pile.patterns.marks_by_number())
+    more = tuple(map(as_pile, pile.stretches)), pile.patterns.marks_by_number(), pile.patterns.written
+    return Pile(pile.name, pile.count, pile.seen, pile.numbers, *traces, *more)
 
 
 def read_piles(

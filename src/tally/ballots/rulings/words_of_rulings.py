@@ -19,7 +19,8 @@ from tally.domain.regex import regex
 from tally.domain.ruling import MARKS, ReadAs, Ruling, names_pile
 from tally.folder.columns import Row
 from tally.names.namesakes import keys_of
-from tally.names.normalise import find_person
+from tally.names.normalise import find_person, name_key
+from tally.names.titles import is_likely_name
 from tally.sheets.annotations import is_remark
 from tally.sheets.looks.colours import UNDRESSED, is_greyed
 from tally.sheets.table import Table
@@ -63,6 +64,8 @@ _STANDS = regex(
 _NOT_AS = regex("不[能可应宜得]?[算计视认按][作为]?(不?赞成|反对|弃权)")
 _STRUCK = regex(r"([○×√])(?:已经?|被|是)*(?:涂[掉改去黑抹]|[划擦][掉去]|作废|误画|画错)")
 _VOIDS = regex(r"(^|\W)(整张?票|此票|该票|应)?(作废|无效|按废票[计算]|为废票|不予?计[票入])[。.]?$")
+_COUNTS = regex(r"(?:^|\W)(?:应当?|可以?|准|(不[应能可得]?))?(?:予以?)?计入(得票|赞成票?)?[。.]?$")
+_MADE_OUT = regex(r"(?:辨认|确认|认定|核实|应)[是为]\W?(\w{2,3})\W{0,2}$")
 _DRAWN = str.maketrans("圈叉勾钩", "○×√√")
 _ALIKE = regex(r"\d号票?(同此|同样|同上|照此|也|亦|均|一并)")
 _DENIES = regex("[不未否]")
@@ -182,6 +185,8 @@ def not_meant(election: Election, rulings: Sequence[Ruling]) -> Iterator[Problem
             found = say("理由写着按“{word}”计，与认定的不同；已照认定的计", word=reasoned[-1])
         elif (
             _voids(one)
+            or _counts_otherwise(one)
+            or _reads_another_name(one)
             or one.read_as in map(WORDS.get, _NOT_AS.findall(one.reason))
             or _of_another_sign(one, election)
             or _of_another(one, election)
@@ -198,6 +203,20 @@ def _voids(ruling: Ruling) -> bool:
     """Whether the reason voids a ballot that the ruling lets count."""
     said = _VOIDS.search(ruling.reason)
     return said is not None and (ruling.read_as is ReadAs.VALID or (ruling.read_as in MARKS and "票" in said[0]))
+
+
+def _counts_otherwise(ruling: Ruling) -> bool:
+    """Whether the reason ends by saying that a vote counts which the ruling takes, or the other way round."""
+    said = _COUNTS.search(ruling.reason)
+    if said is None or said[1]:  # of a mark, 不计入 may be said of the sign that was drawn by mistake
+        return said is not None and ruling.read_as is ReadAs.COUNT
+    return ruling.read_as is ReadAs.DROP or (ruling.read_as is ReadAs.UNCLEAR and bool(said[2]))
+
+
+def _reads_another_name(ruling: Ruling) -> bool:
+    """Whether the reason ends by making out another name than the ruling gives."""
+    said = _MADE_OUT.search(ruling.reason) if ruling.read_as is ReadAs.NAME else None
+    return said is not None and is_likely_name(said[1]) and name_key(ruling.name) not in name_key(ruling.reason)
 
 
 def _of_another_sign(ruling: Ruling, election: Election) -> bool:

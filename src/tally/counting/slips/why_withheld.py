@@ -47,6 +47,7 @@ class Why(IntEnum):
     DOUBLED = auto()  # one of the few with a sign twice in one cell: those behind it, whose marks may have moved up
     KEY_MISSED = auto()  # one of the few that are empty at one end alone: whom it would approve, moved back
     ONLY_SO = auto()  # and whom it approves only as it was typed
+    BUT_FOR_A_CROSS = auto()  # as `ONE_TOO_MANY`, but the name has a sign that does not approve
 
 
 OF_A_RUN = (Why.DRAGGED, Why.MISREAD, Why.INSTEAD, Why.BUNCHED)

@@ -211,8 +211,8 @@ def _written_in(pile: Choices) -> _Found:
         elif pile.room(ballot):
             yield Why.UNSIGNED if bare else Why.GAINSAID, ballot, [name.key]
             yield Why.PERHAPS, ballot, [ANYBODY] * bare  # a name that has no vote is compared with no other spelling
-        elif bare:
-            yield Why.ONE_TOO_MANY, ballot, pile.chosen(ballot)
+        else:
+            yield Why.ONE_TOO_MANY if bare else Why.BUT_FOR_A_CROSS, ballot, pile.chosen(ballot)
 
 
 def _one_off(batch: Batch, seats: int) -> Iterator[tuple[Why, int, Mark]]:

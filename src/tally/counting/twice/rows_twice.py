@@ -283,7 +283,8 @@ def _sorted_too(election: Election, parts: Parts) -> Iterator[Problem]:
 
 def _unless_other_rows(election: Election, name: str) -> Message:
     return say(
-        "删去重复的行，补上漏录的那一摞；核对过，确是不同的票，写 [input] distinct = [{distinct}]",
+        "对照选票删去重复的行（起止可能差几张），补上漏录的那一摞；"
+        "核对过，确是不同的票，写 [input] distinct = [{distinct}]",
         distinct=with_distinct(election, name),
     )
 

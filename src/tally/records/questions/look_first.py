@@ -25,6 +25,7 @@ from tally.records.questions.losing_leaders import losing_leaders
 from tally.records.questions.miscopied_lines import perhaps_miscopied
 from tally.records.questions.other_readings import printed_as_listed, unproven_order
 from tally.records.questions.ranked_figures import ranked_figures
+from tally.records.questions.rare_ballots import rare_ballots_twice
 from tally.records.questions.slips_together import ASKED_ALONE, only_together
 from tally.records.questions.spare_crosses import crosses_left_out, somebody_left_out, spare_crosses
 from tally.records.questions.tidy_stretches import tidy_stretches
@@ -59,7 +60,7 @@ def look_first(canvass: Canvass, said: Sequence[Problem], *, whole: bool = True)
     said = [one for one in said if "numbers" not in one.found.values]  # a word on single ballots hides no stretch
     for result in canvass.results:
         yield from warnings_that_decide(canvass, result)
-        looks = (equal_piles, tidy_stretches, nearly_equal_piles, _unlike, two_camps)
+        looks = (equal_piles, rare_ballots_twice, tidy_stretches, nearly_equal_piles, _unlike, two_camps)
         yield from islice(ranked_figures(result, listed=bool(canvass.election.title)), 1)
         yield from islice(chain(*(look(canvass, result, said) for look in looks)), 1)
         yield from islice(perhaps_miscopied(canvass, result, said), 1)
@@ -87,7 +88,8 @@ def shared_by_typists(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Mes
     """Yield what two entries that agree do not disprove: both typists had the same papers, blank sheets and piles."""
     yield from _order_of_the_paper(canvass)
     for result in canvass.results:
-        yield from islice(chain(equal_piles(canvass, result, said), two_camps(canvass, result, said)), 1)
+        looks = (equal_piles, rare_ballots_twice, two_camps)
+        yield from islice(chain(*(look(canvass, result, said) for look in looks)), 1)
         yield from _of_the_signed_sheet(canvass, result, said)
         yield from _left_out(result)
     yield from _contrary_ballots(canvass)

@@ -128,13 +128,7 @@ def _equal(canvass: Canvass, result: ContestResult, said: Sequence[Problem]) -> 
         return
     votes, piles = votes_of(result.count), [*marks.values()]
     if (run := longest_equal(piles)) and (names := within_reach(result, votes, 3 * len(run.ballots) // 2)):
-        yield say(  # one gains, another loses
-            "抽几张原票看看：{pile} 第{first}张起一连{count}张画得完全一样。要是整行拖下来的，关系到{names}的结果。",
-            pile=[*marks][run.pile],
-            first=run.ballots[0] + 1,
-            count=len(run.ballots),
-            names=names,
-        )
+        yield all_alike([*marks][run.pile], run.ballots, names)  # one gains, another loses
     for run in longest_alike(piles):
         who, count = run.candidate or 0, len(run.ballots)
         moved = -count if piles[run.pile][who, run.ballots[0]] == Mark.APPROVE else count
@@ -148,6 +142,17 @@ def _equal(canvass: Canvass, result: ContestResult, said: Sequence[Problem]) -> 
                 name=result.contest.candidates[who].name,
                 names=names,
             )
+
+
+def all_alike(pile: str, ballots: range, names: Sequence[str]) -> Message:
+    """Return the sentence on `ballots` of a pile, from nought, that may be one row dragged down."""
+    return say(
+        "抽几张原票看看：{pile} 第{first}张起一连{count}张画得完全一样。要是整行拖下来的，关系到{names}的结果。",
+        pile=pile,
+        first=ballots[0] + 1,
+        count=len(ballots),
+        names=names,
+    )
 
 
 def _echoed(canvass: Canvass, result: ContestResult, said: Sequence[Problem]) -> Iterator[Message]:

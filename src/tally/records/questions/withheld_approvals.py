@@ -37,7 +37,7 @@ _EACH_BY_ITSELF = (
     Why.GAINSAID,
     Why.UNTYPED,
 )
-_OF_NAMES = (Why.UNSIGNED, Why.ONE_TOO_MANY, Why.UNOPPOSED, Why.GAINSAID)
+_OF_NAMES = (Why.UNSIGNED, Why.ONE_TOO_MANY, Why.UNOPPOSED, Why.GAINSAID, Why.BUT_FOR_A_CROSS)
 _HARDLY = 20  # one ballot in so many
 LOOK_AGAIN = say("再看原票：符号漏录、录错的改正；与原票相同的，不用改")
 _WITHHELD = {
@@ -66,6 +66,7 @@ _WITHHELD = {
         say("再看原票：符号漏录的补上；票上就没有画的，核对 writein_unmarked 是不是照大会通过的选举办法抄的"),
     ),
     Why.ONE_TOO_MANY: (say("已经选满，另选他人只有姓名、没有符号，按有效票计；画了符号的就是超选"), LOOK_AGAIN),
+    Why.BUT_FOR_A_CROSS: (say("已经选满，另选他人的符号不是赞成，按有效票计；是赞成的就是超选"), LOOK_AGAIN),
     Why.GAINSAID: (say("另选他人的符号不是赞成，没有算作赞成"), LOOK_AGAIN),
     Why.PRINTED: (
         say("另选的是票上已印的姓名，没有另外计票：可能是同名的另一个人"),
@@ -220,7 +221,8 @@ def _withheld(
     kinds = {why: withholding(result, (why,)) for why in _WITHHELD if why not in told}
     gains = {why: at_most(ballots) for why, ballots in kinds.items()}
     gains.get(Why.MISREAD, Counter()).subtract(_people(result, Why.INSTEAD))
-    gains[Why.ONE_TOO_MANY] = Counter({who: -lost for who, lost in gains[Why.ONE_TOO_MANY].items()})
+    for why in (Why.ONE_TOO_MANY, Why.BUT_FOR_A_CROSS):
+        gains[why] = Counter({who: -lost for who, lost in gains[why].items()})
     names = {why: decided_by(result, votes, more, singly=why in _SINGLY) for why, more in gains.items()}
     names |= {why: hanging_on(result, votes, kinds[why]) for why in _EACH_BY_ITSELF if why in kinds}
     if not names[Why.SKIPPED] and (lost := _people(result, Why.MOVED_UP)):

@@ -9,7 +9,7 @@ from random import Random
 import pytest
 from openpyxl import load_workbook
 
-from building import a_workbook
+from building import a_folder, a_workbook
 from running import Run, tally
 
 NAMES = ("王小满", "周谷雨", "马立春", "何秋分", "陈大雪")
@@ -67,6 +67,13 @@ def test_a_heap_called_after_places_on_the_ballot(name: str, against: str, tmp_p
     rows = [(name, *USUAL, 20), ("差3和5", *"○○×○×", 9), ("差周谷雨", *"○×○×○", 4), ("零散", *"×○○○×", 1)]
     said = counted(tmp_path, [("票型", *NAMES, "张数"), *rows]).err
     assert (f"A2“{name}”（{against}）" in said, said.count("注意")) == (bool(against), bool(against)), said
+
+
+def test_places_are_not_compared_under_another_order_of_names(tmp_path: Path) -> None:
+    rows = [("票型", *NAMES[::-1], "张数"), ("差4、5号", *USUAL, 20), ("差3、5号", *"○○×○×", 9)]
+    book = a_workbook(a_folder(tmp_path, names=NAMES, present=29) / "ballots.xlsx", {"党委委员": rows})
+    run = tally("count", book, cwd=tmp_path)
+    assert (run.status, "T885" in run.err) == (0, False), run.err
 
 
 def test_a_remark_names_the_mark_it_contradicts(tmp_path: Path) -> None:

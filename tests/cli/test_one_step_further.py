@@ -115,7 +115,13 @@ def test_a_long_stretch_cut_out_of_a_running_number(resumed: int, told: bool, tm
 
 @pytest.mark.parametrize(
     ("sizes", "told"),
-    [((20, 9, 4, 1, 34), True), ((20, 9, 4, 1, 33), False), ((1, 2, 4, 9, 16), False), ((20, 9, 4, 33), False)],
+    [
+        ((20, 9, 4, 1, 34), True),
+        ((20, 9, 4, 1, 33), False),
+        ((20, 9, 4, 1, 35), False),
+        ((1, 2, 4, 9, 16), False),
+        ((20, 9, 4, 33), False),
+    ],
 )
 def test_a_sum_in_the_last_heap(sizes: Sequence[int], told: bool, tmp_path: Path) -> None:
     rows = [(*marks, size) for marks, size in zip((THIRD, FOURTH, *RARE), sizes, strict=False)]

@@ -18,6 +18,7 @@ CLOSE = Random(5).sample([THIRD] * 26 + [FOURTH] * 18 + [*RARE] * 4, 60)  # 马�
 QIAN, GAO, LIN = (
     (*marks, name, "○") for marks, name in (("○○×××", "钱夏至"), ("○×○××", "高白露"), ("×○×○×", "林小寒"))
 )
+MANY_NAMES = [*zip(range(11, 60, 9), ("孙惊蛰", "李清明", "郑小暑", "吴霜降", "许冬至"), strict=False)]
 Ballots = Sequence[Sequence[str]]
 
 
@@ -45,6 +46,7 @@ def with_names(names: dict[int, Sequence[str]], ballots: Ballots = CLOSE) -> Bal
         ({4: QIAN, 9: GAO, 41: QIAN}, ""),  # two friends
         ({4: QIAN, 9: GAO, 33: (*"○○×××", "高白露", "○"), 41: QIAN}, ""),
         ({4: QIAN, 9: GAO, 20: GAO, 33: GAO, 41: QIAN}, ""),
+        ({4: QIAN, 9: GAO, 33: GAO, 41: QIAN} | {at: (*QIAN[:5], name, "○") for at, name in MANY_NAMES}, ""),
     ],
 )
 def test_names_written_in_that_come_in_pairs(names: dict[int, Sequence[str]], told: str, tmp_path: Path) -> None:
@@ -64,6 +66,7 @@ def test_pairs_across_files_and_pairs_that_decide_nothing(tmp_path: Path) -> Non
         (dict.fromkeys((20, 21, 22), QIAN), True),
         (dict.fromkeys((20, 21), QIAN), False),
         (dict.fromkeys((20, 21, 23), QIAN), False),
+        (dict.fromkeys((20, 21), QIAN) | {22: (*GAO[:5], *QIAN[5:])}, False),
         (dict.fromkeys((1, 2, 3), QIAN), False),
         (dict.fromkeys((58, 59, 60), QIAN), False),
         (dict.fromkeys((20, 21, 22), QIAN) | {23: GAO}, False),  # laid aside together
@@ -81,6 +84,20 @@ def test_a_pile_typed_again_without_its_names(changed: bool, tmp_path: Path) -> 
     again[0] = "××○○○" if changed else again[0]
     run = counted(tmp_path, first, again, CLOSE[9:35], CLOSE[35:])
     assert ("每种画法的张数都与 1组" in run.out) != changed, run.out + run.err
+
+
+def test_two_piles_with_few_ways_of_marking(tmp_path: Path) -> None:
+    run = counted(
+        tmp_path, [THIRD, FOURTH, RARE[0], THIRD], [RARE[0], THIRD, THIRD, FOURTH], [FOURTH, FOURTH, *CLOSE, FOURTH]
+    )
+    assert "先核对" not in run.out + run.err, run.out
+
+
+def test_pairs_that_people_have_looked_at(tmp_path: Path) -> None:
+    counted(tmp_path, with_names({4: QIAN, 9: GAO, 33: GAO, 41: QIAN}))
+    a_folder(tmp_path, names=NAMES, present=60, extra='[input]\ndistinct = ["1组.xlsx"]')
+    run = tally("count", "1组.xlsx", cwd=tmp_path)
+    assert (run.status, "找出这几对" in run.out) == (0, False), run.err
 
 
 @pytest.mark.parametrize(("crossed", "told"), [(5, True), (1, False)])

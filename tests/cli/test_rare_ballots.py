@@ -87,9 +87,9 @@ def test_a_pile_typed_again_without_its_names(changed: bool, tmp_path: Path) -> 
 
 
 def test_two_piles_with_few_ways_of_marking(tmp_path: Path) -> None:
-    run = counted(
-        tmp_path, [THIRD, FOURTH, RARE[0], THIRD], [RARE[0], THIRD, THIRD, FOURTH], [FOURTH, FOURTH, *CLOSE, FOURTH]
-    )
+    small = [THIRD, FOURTH, RARE[0], THIRD], [RARE[0], THIRD, THIRD, FOURTH]
+    run = counted(tmp_path, *small, [*[FOURTH] * 4, *CLOSE, FOURTH])
+    assert "相差3票" in run.out  # so either could turn the seat
     assert "先核对" not in run.out + run.err, run.out
 
 

@@ -21,7 +21,7 @@ from tally.records.questions.at_stake import is_told, typed_singly, votes_of, wi
 from tally.records.questions.tidy_stretches import all_alike
 
 _BUNDLES = 4  # into which a box is parted, at the least
-_A_DRAG = 3  # ballots
+_IN_A_ROW = 3  # ballots
 _NAMED = 3  # pairs
 _KINDS = 6  # ways of marking; two honest piles with fewer may well have each as often
 
@@ -76,12 +76,10 @@ def _a_name_in_a_row(result: ContestResult, piles: Sequence[Pile]) -> Iterator[M
     people lay aside they type first or last, or with the other names."""
     for own, alike in _with_each_name(piles):
         (at, first), (until, last) = own[0], own[-1]
-        in_a_row = alike and at == until and last - first + 1 == len(own) >= _A_DRAG
+        in_a_row = alike and at == until and last - first + 1 == len(own) >= _IN_A_ROW
         aside = {-1, piles[at].count.ballots, *(ballot for ballot, _ in piles[at].written)}
-        reach = 3 * len(own) // 2  # one gains, another loses
-        if in_a_row and aside.isdisjoint((first - 1, last + 1)) and result.count:
-            names = within_reach(result, votes_of(result.count), reach)
-            yield from [all_alike(piles[at].name, range(first, last + 1), names)] if names else ()
+        if in_a_row and aside.isdisjoint((first - 1, last + 1)):
+            yield from all_alike(result, piles[at].name, range(first, last + 1))
 
 
 def _with_each_name(piles: Sequence[Pile]) -> Iterator[tuple[tuple[tuple[int, int], ...], bool]]:

@@ -127,8 +127,8 @@ def _equal(canvass: Canvass, result: ContestResult, said: Sequence[Problem]) -> 
     if not (result.count and (marks := _as_they_lay(canvass, result, said))):
         return
     votes, piles = votes_of(result.count), [*marks.values()]
-    if (run := longest_equal(piles)) and (names := within_reach(result, votes, 3 * len(run.ballots) // 2)):
-        yield all_alike([*marks][run.pile], run.ballots, names)  # one gains, another loses
+    if run := longest_equal(piles):
+        yield from all_alike(result, [*marks][run.pile], run.ballots)
     for run in longest_alike(piles):
         who, count = run.candidate or 0, len(run.ballots)
         moved = -count if piles[run.pile][who, run.ballots[0]] == Mark.APPROVE else count
@@ -144,15 +144,17 @@ def _equal(canvass: Canvass, result: ContestResult, said: Sequence[Problem]) -> 
             )
 
 
-def all_alike(pile: str, ballots: range, names: Sequence[str]) -> Message:
-    """Return the sentence on `ballots` of a pile, from nought, that may be one row dragged down."""
-    return say(
-        "抽几张原票看看：{pile} 第{first}张起一连{count}张画得完全一样。要是整行拖下来的，关系到{names}的结果。",
-        pile=pile,
-        first=ballots[0] + 1,
-        count=len(ballots),
-        names=names,
-    )
+def all_alike(result: ContestResult, pile: str, ballots: range) -> Iterator[Message]:
+    """Yield the sentence on `ballots` of a pile, from nought, that may be one row dragged down, where they decide."""
+    reach = 3 * len(ballots) // 2  # one gains, another loses
+    if result.count and (names := within_reach(result, votes_of(result.count), reach)):
+        yield say(
+            "抽几张原票看看：{pile} 第{first}张起一连{count}张画得完全一样。要是整行拖下来的，关系到{names}的结果。",
+            pile=pile,
+            first=ballots[0] + 1,
+            count=len(ballots),
+            names=names,
+        )
 
 
 def _echoed(canvass: Canvass, result: ContestResult, said: Sequence[Problem]) -> Iterator[Message]:

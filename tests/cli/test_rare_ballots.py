@@ -93,6 +93,14 @@ def test_two_piles_with_few_ways_of_marking(tmp_path: Path) -> None:
     assert "先核对" not in run.out + run.err, run.out
 
 
+def test_no_name_is_called_rare_that_stands_on_ballots_not_compared(tmp_path: Path) -> None:
+    pairs = with_names({4: QIAN, 9: GAO, 33: GAO, 41: QIAN})
+    long = [*Random(2).sample([THIRD, FOURTH] * 260, 520), QIAN]
+    assert "找出这几对" not in counted(tmp_path / "a", [*pairs, *long]).out
+    assert "找出这几对" not in counted(tmp_path / "b", pairs, long).out
+    assert "找出这几对" in counted(tmp_path / "c", pairs, long[:-1]).out
+
+
 def test_pairs_that_people_have_looked_at(tmp_path: Path) -> None:
     counted(tmp_path, with_names({4: QIAN, 9: GAO, 33: GAO, 41: QIAN}))
     a_folder(tmp_path, names=NAMES, present=60, extra='[input]\ndistinct = ["1组.xlsx"]')

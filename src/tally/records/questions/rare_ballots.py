@@ -27,8 +27,9 @@ _KINDS = 6  # ways of marking; two honest piles with fewer may well have each as
 
 
 def rare_ballots_twice(canvass: Canvass, result: ContestResult, said: Sequence[Problem]) -> Iterator[Message]:
-    """Yield such sentences on the piles that were typed ballot by ballot, unless a slip was `said` of one."""
-    piles = [pile for pile in typed_singly(canvass, result) if pile.marks is not None]
+    """Yield such sentences on the piles typed ballot by ballot and kept whole, unless a slip was `said` of one."""
+    singly = typed_singly(canvass, result)
+    piles = [pile for pile in singly if pile.marks is not None and pile.marks.shape[1] == pile.count.ballots]
     if canvass.election.distinct or len(piles) > TEAMS or any(is_told(pile, canvass, said) for pile in piles):
         return
     yield from (*_same_marks(result, piles), *_names_in_pairs(result, piles), *_a_name_in_a_row(result, piles))
@@ -51,7 +52,7 @@ def _same_marks(result: ContestResult, piles: Sequence[Pile]) -> Iterator[Messag
 
 def _names_in_pairs(result: ContestResult, piles: Sequence[Pile]) -> Iterator[Message]:
     """Yield the names that stand on just two ballots, marked alike, where they are several and a third of the rare."""
-    rare = {own: alike for own, alike in _with_each_name(piles) if len(own) <= 2}
+    rare = {own: alike for own, alike in _with_each_name(result, piles) if len(own) <= 2}
     pairs = sorted(own for own, alike in rare.items() if own[1:] and alike)
     if len(pairs) < 2 or 3 * len(pairs) < len(rare) or result.count is None:
         return
@@ -74,7 +75,7 @@ def _names_in_pairs(result: ContestResult, piles: Sequence[Pile]) -> Iterator[Me
 def _a_name_in_a_row(result: ContestResult, piles: Sequence[Pile]) -> Iterator[Message]:
     """Yield the ballots with one name, where these are all alike and follow one another in the midst of a pile. What
     people lay aside they type first or last, or with the other names."""
-    for own, alike in _with_each_name(piles):
+    for own, alike in _with_each_name(result, piles):
         (at, first), (until, last) = own[0], own[-1]
         in_a_row = alike and at == until and last - first + 1 == len(own) >= _IN_A_ROW
         aside = {-1, piles[at].count.ballots, *(ballot for ballot, _ in piles[at].written)}
@@ -82,12 +83,14 @@ def _a_name_in_a_row(result: ContestResult, piles: Sequence[Pile]) -> Iterator[M
             yield from all_alike(result, piles[at].name, range(first, last + 1))
 
 
-def _with_each_name(piles: Sequence[Pile]) -> Iterator[tuple[tuple[tuple[int, int], ...], bool]]:
-    """Yield for each name written in its ballots, by pile and place, and whether all are marked alike."""
+def _with_each_name(result: ContestResult, piles: Sequence[Pile]) -> Iterator[tuple[tuple[tuple[int, int], ...], bool]]:
+    """Yield for each name that only these piles have its ballots, by pile and place, and whether all are alike."""
     ballots: dict[str, list[tuple[int, int]]] = defaultdict(list)
     for at, pile in enumerate(piles):
         for ballot, key in sorted(pile.written):
             ballots[key].append((at, ballot))
     orders = [order_of(pile.marks) for pile in piles if pile.marks is not None]
-    for own in (own for key, own in ballots.items() if key):
+    compared = {pile.name for pile in piles}
+    elsewhere = {key for pile in result.piles if pile.name not in compared for key in pile.count.write_ins}
+    for own in (own for key, own in ballots.items() if key and key not in elsewhere):
         yield (*own,), len({orders[at][ballot] for at, ballot in own}) == 1

@@ -71,3 +71,9 @@ def test_figures_beside_a_row_of_ballot_numbers_are_asked_about(
 ) -> None:
     run = counted(tmp_path, ("姓名", "意见"), figures, ["", "票号", *range(11, 16)])
     assert (run.status, [one["code"] for one in run.json["problems"]]) == (1, [code])
+
+
+@pytest.mark.parametrize("word", ["表决意见", "画票意见", "表决情况"])
+def test_the_word_over_the_answers_is_no_note(word: str, tmp_path: Path) -> None:
+    run = counted(tmp_path, ("姓名", word), range(1, 6))
+    assert (votes(run), word in run.out) == (VOTES, False)

@@ -53,7 +53,7 @@ _WORDS = (
     "原票 如下 多少 校验 正确 决议 顺序 数值 电脑 指导 监督 风气 执行主席 过程 全程 当场 封存 "
     "属实 完毕 组织部 秘书处 上报 留存 选填 必填 原因 注明 写明 如有 名次 排名 是否 超过 过半 半数 相符 主持 主席团 "
     "承前页 承上页 过次页 过下页 结转 得赞成票 主要 分管 平均值 平均 最大值 最小值 "
-    "行标签 列标签 计数项 求和项 true false "
+    "表决意见 投票意见 画票意见 选举意见 表决情况 行标签 列标签 计数项 求和项 true false "
     "ballots ballot sheet page of total date signature signed entry election committee approve oppose abstain note"
 )
 _LETTERS = (

@@ -87,3 +87,10 @@ def test_a_team_that_types_no_crosses(cross: str, tmp_path: Path) -> None:
     a_workbook(a_folder(tmp_path, present=60) / "票.xlsx", {"一组": [head, *rows[:30]], "二组": [head, *rows[30:]]})
     run = tally("count", "票.xlsx", cwd=tmp_path)
     assert ("二组 里没有一个不赞成" in run.out + run.err) == (cross == "_")
+
+
+@pytest.mark.parametrize("letter", ["O", "o", "〇"])
+def test_a_letter_among_figures_is_the_slip(letter: str, tmp_path: Path) -> None:
+    rows = ballot_rows(["1110"] * 6 + ["1101"] * 3 + [f"1{letter}10"])
+    run = counted(tmp_path, rows, '[input]\ntyped = { "1" = "○", "0" = "×" }')
+    assert (run.err.count("T874"), "多半是打错的 0：C11" in run.err) == (1, True), run.err

@@ -53,3 +53,15 @@ def test_one_name_in_each_answer(tmp_path: Path, question: str) -> None:
 def test_one_name_that_is_no_approval(tmp_path: Path, question: str) -> None:
     export(tmp_path / "a.xlsx", (question,), [(PEOPLE[0],), (PEOPLE[1],), (PEOPLE[1],)])
     assert tried(tmp_path, 1).status == 1
+
+
+@pytest.mark.parametrize(
+    ("word", "rows", "said"),
+    [("匿名用户", 3, True), ("游客", 1, True), ("Anonymous", 2, True), ("匿名用户", 4, False), ("微信用户", 3, False)],
+)
+def test_a_few_answers_without_a_sender(tmp_path: Path, word: str, rows: int, said: bool) -> None:
+    senders = [*(f"u{at}" for at in range(12)), *[word] * rows]
+    answers = [(who, 1, at % 3 > 0, at % 3 == 0) for at, who in enumerate(senders)]
+    export(tmp_path / "a.xlsx", ("提交者", *OPTIONS), [(who, *map(int, ticks)) for who, *ticks in answers])
+    run = tried(tmp_path, 2)
+    assert (run.status, f"有{rows}行却是匿名交的" in run.err, "都已计入：14行" in run.err) == (0, said, said)

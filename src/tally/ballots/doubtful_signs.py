@@ -41,7 +41,9 @@ def doubtful_signs(
         return holding([code for code in used if fold(grid.texts[code]) in signs])
 
     problems, legend = [], method.legend
-    for own, drawn in legend.own_signs.items():
+    if legend.own_signs.get("1") == "○" != legend.own_signs.get("0", "○") and "○" in legend.approve:
+        problems += _circles_among_figures(grid, rows, columns, cells(("○",)), cells(("1",)), cells(("0",)))
+    for own, drawn in () if problems else legend.own_signs.items():
         both = [cells((sign,)) for sign in (own, drawn) if sign or legend.empty is Mark.APPROVE]
         mixed = both[0].any(axis=0) & both[1].any(axis=0) if len(both) > 1 and all(map(len, both)) else False
         approves = bool(drawn) and drawn in legend.approve  # then one such ballot tells: nobody approves in two ways
@@ -213,6 +215,20 @@ def _nought_for_a_circle(grid: Grid, ballots: int) -> list[Problem]:
     """Ask of ballots with 0 beside ○: `typed` may be for another typist, and this one hit the key next to O."""
     found = say("有{count}张票上既有 0 又有 ○：这里的 0 多半是打错的 ○，按 typed 却不是", count=ballots)
     return [warning("T874", grid.place(), found, say("对照这几张选票，把 0 改成票上画的符号"))] if ballots else []
+
+
+def _circles_among_figures(
+    grid: Grid, rows: npt.NDArray[np.int64], columns: Sequence[int], circles: Cells, ones: Cells, noughts: Cells
+) -> list[Problem]:
+    """Ask of ○, as the letter O is read, that stands only on ballots which approve with 1: there it is a mistyped 0."""
+    if not (len(circles) and len(ones) and len(noughts)) or (circles.any(axis=0) & ~ones.any(axis=0)).any():
+        return []
+    found = say(
+        "录的是 1、0，却有{count}格是 ○ 或字母 O，已按赞成计，多半是打错的 0：{cells}",
+        count=int(np.count_nonzero(circles)),
+        cells=tuple(grid.address(int(rows[at]), columns[who]) for at, who in np.argwhere(circles.T)[:_MANY]),
+    )
+    return [warning("T874", grid.place(), found, say("对照这几张选票，把这些格改成 1 或 0，重新计票"))]
 
 
 def _noughts_and_crosses(

@@ -23,12 +23,14 @@ from tally.sheets.grid import Grid
 ONCE = say("一个人交了两次的，由监票人决定算哪一次，删去另一行")
 _ONLY_ELECTORS = say("不是选举人的票，不要录入；是选举人的，不用改")
 # 138****1234 is somebody.
-_NOBODY = r"^(\W*|微信用户|无|没有|N/A|直接访问)$|匿名|[游访]客|未登录|空\W|^(?!1\d\d\*{4}\d{4}$).*\*|anonym"
+_NOBODY = r"^(\W*|微信用户|无|没有|N/A|直接访问)$|匿名|[游访]客|未登录|空\W|^(?!1\d\d\*{4}\d{4}$).*\*|(?i:anonym)"
 _SENDS = regex("提交|投票|微信|昵称|用户|手机|代表")  # 姓名 alone may head the candidates
 _STAFF = regex("[计唱]票[员人]|工作人员|管理员|秘书处|会务|测试")  # scrutineers are delegates
 _A_GUEST = regex("[游访]客|未登录")
+_ANONYMOUS = regex("(?i)匿名|anonym")
 _NAMED, _MOST = 6, 20_000  # rows
 _FEW = 8  # one in so many answers
+_MOSTLY = 4  # answers with a sender for each without
 _TYPISTS = 4  # more who each answered once are electors, however often another did
 COUNTING = frozenset({*NUMBERED, "序号", "编号", "票号"})
 TOOK = regex("用时|所用时间|时长|开始时间|starttime")
@@ -132,6 +134,25 @@ def of_nobody(grid: Grid, roster: Container[str]) -> Iterator[Problem]:
                 rows=(*odd[:_NAMED],),
             )
             yield warning("T886", grid.place(0, column), found, _ONLY_ELECTORS)
+
+
+def unnamed_among_named(grid: Grid, roster: Container[str]) -> Iterator[Problem]:
+    """Warn of the few answers sent without signing in, where the others say who sent them (T886): whoever has answered
+    may answer so once more, and nobody can tell. With a `roster`, guests are told of as being `without_a_vote`."""
+    for column, who in accounts(grid) if grid.rows <= _MOST else ():
+        texts = enumerate(grid.column_texts(column, 1), 1)
+        rows = [
+            grid.address(row)
+            for row, text in texts
+            if _ANONYMOUS.search(text) or (not roster and _A_GUEST.search(text))
+        ]
+        if 0 < _MOSTLY * len(rows) <= len(who):
+            found = say(
+                "别的行都写着提交者，有{count}行却是匿名交的，看不出是不是又交了一次，都已计入：{rows}",
+                count=len(rows),
+                rows=(*rows[:_NAMED],),
+            )
+            yield warning("T886", grid.place(0, column), found, say("照签到的名单，核对没有具名的是不是正好这么多人"))
 
 
 def _is_made_from(name: str, known: Container[str]) -> bool:

@@ -120,6 +120,13 @@ def test_a_candidate_who_may_stand_no_longer(tmp_path: Path, heading: str, note:
     assert "T279" in tally("count", "ballots.xlsx", cwd=tmp_path).err
 
 
+def test_a_note_behind_a_post_is_said_once(tmp_path: Path) -> None:
+    a_workbook(a_folder(tmp_path, present=60) / "ballots.xlsx", {"党委委员": ballots(35, 20)})
+    people = [(name, "副镇长" + "（不作候选人）" * (name == "丙三")) for name in NAMES]
+    a_workbook(tmp_path / "candidates.xlsx", {"党委委员": [("姓名", "单位及职务"), *people]})
+    assert tally("count", "ballots.xlsx", cwd=tmp_path).err.count("不作候选人") == 1
+
+
 @pytest.mark.parametrize("everywhere", [False, True])
 def test_a_withdrawal_noted_at_one_place_reaches_the_merge_once(tmp_path: Path, everywhere: bool) -> None:
     here = a_folder(tmp_path / "here", present=60)

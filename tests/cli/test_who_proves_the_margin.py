@@ -214,3 +214,23 @@ def test_a_withdrawal_that_only_a_file_s_name_tells_of(name: str, asked: bool, t
 
 def test_a_name_broken_at_its_dot(tmp_path: Path) -> None:
     assert "像是半个姓名" in margin(tmp_path, [("阿依古丽·",), ("买买提",)]).err
+
+
+@pytest.mark.parametrize(
+    ("heading", "usual", "own", "asked"),
+    [
+        ("单位及职务", "副镇长", "副镇长（不作候选人）", True),
+        ("单位及职务", "副镇长", "副镇长（另有任用）", True),
+        ("单位及职务", "副镇长", "原副镇长（已退休）", True),
+        ("单位及职务", "副镇长", "副镇长（不宜作为候选人）", True),
+        ("简历", "历任村党支部书记、副镇长", "历任村党支部书记、副镇长，本人已书面申请不当候选人", True),
+        ("组织评价", "拟留任", "另有任用", True),
+        ("单位及职务", "副镇长", "退休干部党支部书记", False),
+        ("单位及职务", "副镇长", "副镇长（不驻会）", False),
+    ],
+)
+def test_a_word_on_somebody_who_will_not_stand(heading: str, usual: str, own: str, asked: bool, tmp_path: Path) -> None:
+    names = ("王小满", "周谷雨", "马立春", "何秋分")
+    rows = [("姓名", heading), *((name, own if name == "马立春" else usual) for name in names)]
+    a_workbook(a_folder(tmp_path) / "candidates.xlsx", {"党委委员": rows})
+    assert ("马立春的备注写着" in tally("verify-margin", cwd=tmp_path).err) == asked

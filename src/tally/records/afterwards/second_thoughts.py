@@ -186,7 +186,7 @@ def _sheets_passed_over(election: Election, record: Mapping[str, Any]) -> list[P
 
 def _said_by_the_list(note: Problem, election: Election) -> bool:
     """Whether reading the candidates has spoken of a row that is hidden, or of this remark on the same sheet."""
-    words = str(note.found.values.get("note", "")).split()
+    words = re.split(r"[\s（）()]", str(note.found.values.get("note", "")))
     said = (one for one in election.remarks if one.code == "T279" and one.place.startswith(f"{note.place} › "))
     return note.code == "T279" or any(
         {str(one.found.values.get(key)) for key in ("name", "remark")}.issubset(words) for one in said

@@ -105,3 +105,16 @@ def test_one_full_ballot_of_circles_where_they_abstain(tmp_path: Path, last: str
     marks = Random(1).sample(["√√√×"] * 39 + ["√√×√"] * 20, 59)
     a_workbook(tmp_path / "ballots.xlsx", {"党委委员": ballot_rows([*marks, last])})
     assert ("T510" in tally("count", "ballots.xlsx", cwd=tmp_path).err) is asked
+
+
+@pytest.mark.parametrize(("rows", "asked"), [(range(5), True), (range(4), False), (range(0, 50, 10), False)])
+def test_a_typist_who_began_with_circles(tmp_path: Path, rows: range, asked: bool) -> None:
+    settings = a_folder(tmp_path, names=NAMES[:2], seats=1, present=60) / "election.toml"
+    settings.write_text(settings.read_text("utf-8").replace("L1", "L3"), "utf-8")
+    marks = Random(1).sample(["_×"] * 35 + ["×_"] * 25, 60)
+    marks = [one.replace("_", "○").replace("×", "_") if at in rows else one for at, one in enumerate(marks)]
+    a_workbook(tmp_path / "ballots.xlsx", {"党委委员": ballot_rows(marks, TWO)})
+    assert ("有5张票只有○" in (told := tally("count", "ballots.xlsx", cwd=tmp_path).err), "T510" in told) == (
+        asked,
+        asked,
+    )

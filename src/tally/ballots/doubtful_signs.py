@@ -95,7 +95,8 @@ def doubtful_signs(
         problems.append(warning("T510", grid.place(), found, remedy))
     elif legend.empty is Mark.APPROVE and ink and seats < len(columns) and len(inked := cells(ink)):
         crossed = cells(legend.oppose)
-        if count := often((inked.sum(axis=0) == seats) & ~(crossed.any(axis=0) if len(crossed) else np.False_)):
+        alone = (inked.sum(axis=0) == seats) & ~(crossed.any(axis=0) if len(crossed) else np.False_)
+        if count := often(alone) or _in_a_row(alone, rows):
             found = say(
                 "有{count}张票只有{signs}，个数正是应选名额：按现在的画法是弃权，空着的才是赞成",
                 count=count,
@@ -125,6 +126,12 @@ def doubtful_signs(
         remedy = say("从原来的录入表计票（.xlsx），或对照选票补录；确是看不清的，写“无法辨认”")
         problems.append(warning("T855", grid.place(), found, remedy))
     return problems
+
+
+def _in_a_row(marked: Cells, rows: npt.NDArray[np.int64]) -> int:
+    """Return how many ballots are marked, if many rows running are: a typist began so, and was put right."""
+    stretches = (~marked).cumsum()[marked & (np.diff(rows, prepend=-1) != 0)]
+    return int(np.count_nonzero(marked)) if np.bincount(stretches, minlength=1).max() >= _MANY else 0
 
 
 def _of_one_meaning(grid: Grid, own: str, drawn: str, count: int) -> Problem:

@@ -65,3 +65,14 @@ def test_a_few_answers_without_a_sender(tmp_path: Path, word: str, rows: int, sa
     export(tmp_path / "a.xlsx", ("提交者", *OPTIONS), [(who, *map(int, ticks)) for who, *ticks in answers])
     run = tried(tmp_path, 2)
     assert (run.status, f"有{rows}行却是匿名交的" in run.err, "都已计入：14行" in run.err) == (0, said, said)
+
+
+@pytest.mark.parametrize(("votes", "asked"), [(3, True), (8, False)])
+def test_a_weak_candidate_is_no_misspelling(tmp_path: Path, votes: int, asked: bool) -> None:
+    """Nobody is opposed on a form, and two given names often share a character."""
+    options = [f"1、党委委员({name})" for name in ("孙惊蛰", "周谷雨", "王小满", "郑小暑")]
+    ticks = [(1, 1, 0, 0)] * (40 - votes) + [(1, 0, 1, 0)] * 38 + [(0, 1, 0, 1)] * votes
+    answers = [(at, f"2026/12/19 10:{at // 3:02}:{at * 7 % 60:02}", *one) for at, one in enumerate(ticks, 1)]
+    answers.append((79, "2026/12/19 10:26:30", 0, 0, 1, 0))
+    a_workbook(tmp_path / "a.xlsx", {"Sheet1": [("序号", "提交答卷时间", *options), *answers]})
+    assert ("写错的，当选人就不同" in tried(tmp_path, 2).err) == asked

@@ -36,7 +36,8 @@ def deciding_spellings(contest: Part) -> Iterator[Message]:
     unopposed = (who["name"] for who in people[:_MOST_PEOPLE] if who["name"] in written or not who.get("oppose"))
     for one, other in product(unopposed, [*votes][:_MOST_PEOPLE]):
         few, more = votes[one], votes[other]
-        alike = len(one) == len(other) == 3 and sum(map(ne, one, other)) == 2 and one[0] != other[0] and 3 * few < more
+        alike = len(one) == len(other) == 3 and sum(map(ne, one, other)) == 2 and one[0] != other[0]
+        alike &= (3 if one in written else 10) * few < more  # on a form nobody is opposed, not even a weak candidate
         alike |= len(one) == len(other) == 2 and {one, other} <= written and 3 * few < more
         near = one in written and few <= more and (_one_off(one, other) or (len(one) > 1 and one == other[:-2]))
         near |= {one, other} <= written and len(one) > len(other) + 1 > 2 and other in one and one.isalpha()  # 东村钱伟

@@ -31,8 +31,9 @@ from tally.double_entry.carried_rulings import new_numbers
 from tally.double_entry.compare import Comparison
 from tally.double_entry.entry import Typed, columns_of, fingerprint, heading, meaning, positions_among
 from tally.double_entry.look_up import ruled_by_the_first
-from tally.double_entry.neither_entry import all_for_one, circled, elects_as_neither, like_neither, ticked_off
+from tally.double_entry.neither_entry import circled, elects_as_neither, like_neither, ticked_off
 from tally.double_entry.one_numbering import are_one_set, from_one, one_set
+from tally.double_entry.one_sided import all_for_one, unlikely_settled
 from tally.double_entry.reconcile import Matched
 from tally.double_entry.settlement_sheet import (
     SHEET,
@@ -84,8 +85,11 @@ def settle(election: Election, compared: Comparison, table: Table) -> tuple[tupl
         ticked = [*ticked_off(pile.contest, pile.differences, settled, compared.entries, election)]
         ticked += circled(pile.contest, pile.differences, settled, election.method)
         problems += ticked or like_neither(pile.contest, pile.differences, settled, election.method)
-    for either in compared.matched:
+    for either, made in zip(compared.matched, agreed, strict=True):
         problems += all_for_one(either.contest, either.differences, settled, compared.entries, election)
+        told = any(said.code in ("T613", "T883") and said.place == either.contest.office for said in problems)
+        if made and made.batch and not told:
+            problems += unlikely_settled(either.contest, either.differences, settled, made.batch, election)
     own = {table.file for table in compared.entries[0].sheets}
     return tuple(_carried(one, ruled.rulings, own, problems) for one in agreed if one is not None), tuple(problems)
 

@@ -18,6 +18,7 @@ from tally.records.questions.at_stake import decided_by, is_told, unused_votes, 
 
 _TELLING = 5  # votes; fewer are missing from most sheets
 _NAMED = 3  # lines
+_A_SLIP = 3  # votes beyond those that the other piles lack
 
 
 def surely_reversed(result: ContestResult, whole: Count, pile: Pile) -> Iterator[Problem]:
@@ -47,7 +48,7 @@ def perhaps_miscopied(canvass: Canvass, result: ContestResult, said: Sequence[Pr
     """Yield for each tally sheet of which no slip was `said` the lines that may have had more approvals, and would
     then elect others."""
     sheets = [pile for pile in result.piles if not pile.seen and not is_told(pile, canvass, said)]
-    for ask in (_reversed, _of_its_neighbour, _made_to_fit):
+    for ask in (_reversed, _of_its_neighbour, _made_to_fit, _short_of_the_others):
         for pile in sheets:
             yield from ask(result, result.count, pile) if result.count else ()
 
@@ -91,6 +92,28 @@ def _made_to_fit(result: ContestResult, whole: Count, pile: Pile) -> Iterator[Me
             pile=pile.name,
             name=result.contest.candidates[abstentions.index(most)].name,
             count=most,
+            names=names,
+        )
+
+
+def _short_of_the_others(result: ContestResult, whole: Count, pile: Pile) -> Iterator[Message]:
+    """Yield a sheet that lacks more approvals than the other piles let expect: a 正 was overlooked, and those against
+    were found by subtraction. Blank ballots account for what they take from everybody."""
+    own, others, unused = pile.count.valid, whole.valid - pile.count.valid, unused_votes(result, pile.count)
+    elsewhere = unused_votes(result, whole) - unused
+    lacking = unused - result.contest.seats * min((who.abstain for who in pile.count.candidates), default=0)
+    usual = elsewhere * own // max(others, 1)
+    if 2 * others < own or lacking < usual + max(usual, _A_SLIP):
+        return
+    room = (min(lacking, own - who.approve) for who in pile.count.candidates)
+    if names := decided_by(result, votes_of(whole), Counter(dict(enumerate(room))), singly=True):
+        yield say(
+            "再数一遍唱票时画的“正”字：{pile} 的赞成票比选满少{unused}票，其余{others}张票共少{elsewhere}票。"
+            "要是少数了、不赞成是减出来的，关系到{names}是否当选。",
+            pile=pile.name,
+            unused=unused,
+            others=others,
+            elsewhere=elsewhere,
             names=names,
         )
 

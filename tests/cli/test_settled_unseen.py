@@ -1,0 +1,85 @@
+"""Differences that were settled without the papers: for the wrong entry, by dragging, or by copying from the other."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from pathlib import Path
+from random import Random
+
+import pytest
+
+from building import a_folder, a_workbook, ballot_rows
+from running import Run, tally
+from typists import settled
+
+THIRD, FOURTH, BOTH, NEITHER, VOID = "○○○×", "○○×○", "×○○○", "○○××", "○○○○"
+
+
+def papers(lead: int = 2) -> list[str]:
+    """Sixty ballots, by which the third candidate has the last seat with a `lead` over the fourth."""
+    third = 24 + lead // 2
+    return Random(2).sample([THIRD] * third + [FOURTH] * (48 - third) + [BOTH] * 7 + ["○×○○"] * 5, 60)
+
+
+def typed(folder: Path, slips: Sequence[tuple[str, str]], lead: int = 2, present: int = 60) -> None:
+    """Write two entries that hold these pairs in place of ballots for the third candidate, some rows apart."""
+    a, b = papers(lead), papers(lead)
+    for at, pair in zip([at for at, one in enumerate(a) if one == THIRD][::2], slips, strict=False):
+        a[at], b[at] = pair
+    a_folder(folder, present=present, contest=f"issued = {present}")
+    for file, typist, ballots in (("a.xlsx", "罗白云", a), ("b.xlsx", "江月明", b)):
+        a_workbook(folder / file, {"封面": [("录入人", typist)], "党委委员": ballot_rows(ballots)})
+    tally("reconcile", "a.xlsx", "b.xlsx", "--out", "k.xlsx", cwd=folder)
+
+
+def applied(folder: Path, answers: str) -> Run:
+    sheet = settled(folder / "k.xlsx", answers)
+    run = tally("reconcile", "a.xlsx", "b.xlsx", "--apply", sheet, "--out", "c.xlsx", cwd=folder)
+    assert run.status == 0, run.err
+    return run
+
+
+@pytest.mark.parametrize("slip", [VOID, NEITHER, "○○_×"])
+@pytest.mark.parametrize(
+    ("answers", "asked"), [("甲乙甲", True), ("甲乙乙", True), ("乙甲甲", False), ("乙甲乙", False)]
+)
+def test_the_entry_that_is_wrong_is_named(slip: str, answers: str, asked: bool, tmp_path: Path) -> None:
+    typed(tmp_path, [(slip, THIRD), (THIRD, slip), (slip, THIRD)])
+    assert ("另一份录入却正好选满；这关系到丙三" in applied(tmp_path, answers).err) == asked
+    assert ("核定的有疑问" in tally("count", "c.xlsx", cwd=tmp_path).err) == asked
+
+
+@pytest.mark.parametrize(("present", "asked"), [(60, False), (120, True)])
+def test_spoilt_ballots_far_from_a_seat(present: int, asked: bool, tmp_path: Path) -> None:
+    typed(tmp_path, [(VOID, THIRD), (THIRD, VOID)], lead=4, present=present)
+    said = applied(tmp_path, "甲乙").err
+    assert ("T613" in said, "只是一部分选票" in said) == (asked, asked)
+
+
+@pytest.mark.parametrize(
+    ("sides", "lead", "asked"),
+    [
+        ("乙甲乙乙甲甲甲甲甲", 6, True),
+        ("甲甲甲乙甲甲甲甲乙甲", 6, True),
+        ("乙甲乙甲乙甲甲甲甲", 6, False),
+        ("甲甲甲乙甲甲甲乙甲", 6, False),
+        ("乙甲乙乙甲甲甲甲甲", 12, False),
+    ],
+)
+def test_one_typist_dragged_down(sides: str, lead: int, asked: bool, tmp_path: Path) -> None:
+    typed(tmp_path, [(THIRD, FOURTH)] * len(sides), lead + 2 * sides.count("乙"))
+    said = applied(tmp_path, "".join(2 * side for side in sides)).err
+    assert ("都核定为甲，这关系到丙三、丁四" in said) == asked, said
+
+
+@pytest.mark.parametrize(
+    ("mended", "lead", "asked"),
+    [("bbbb", 2, "甲"), ("aaaa", 2, "乙"), ("bbba", 2, ""), ("bbb", 2, ""), ("bbbb", 20, "")],
+)
+def test_one_entry_made_to_agree_with_the_other(mended: str, lead: int, asked: str, tmp_path: Path) -> None:
+    typed(tmp_path, [(VOID, THIRD)] * len(mended), lead)
+    sheet = (tmp_path / "k.xlsx").read_bytes()
+    typed(tmp_path, [(VOID, VOID) if file == "b" else (THIRD, THIRD) for file in mended], lead)
+    (tmp_path / "k.xlsx").write_bytes(sheet)
+    run = tally("count", "a.xlsx", "--second", "b.xlsx", cwd=tmp_path)
+    assert (run.status != 1, "T883" in run.err, f"现在都照{asked}录入计" in run.err) == (True, bool(asked), bool(asked))

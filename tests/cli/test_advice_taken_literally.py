@@ -94,3 +94,9 @@ def test_a_letter_among_figures_is_the_slip(letter: str, tmp_path: Path) -> None
     rows = ballot_rows(["1110"] * 6 + ["1101"] * 3 + [f"1{letter}10"])
     run = counted(tmp_path, rows, '[input]\ntyped = { "1" = "○", "0" = "×" }')
     assert (run.err.count("T874"), "多半是打错的 0：C11" in run.err) == (1, True), run.err
+
+
+def test_circles_of_another_typist_are_no_noughts(tmp_path: Path) -> None:
+    rows = ballot_rows(["1110"] * 4 + ["1101"] * 3 + ["○○×○"] * 3)
+    run = counted(tmp_path, rows, '[input]\ntyped = { "1" = "○", "0" = "×" }')
+    assert (run.status, "打错的 0" in run.err) == (0, False)

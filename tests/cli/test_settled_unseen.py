@@ -8,7 +8,7 @@ from random import Random
 
 import pytest
 
-from building import a_folder, a_workbook, ballot_rows
+from building import NAMES, a_folder, a_workbook, ballot_rows
 from running import Run, tally
 from typists import settled
 
@@ -47,6 +47,23 @@ def test_the_entry_that_is_wrong_is_named(slip: str, answers: str, asked: bool, 
     typed(tmp_path, [(slip, THIRD), (THIRD, slip), (slip, THIRD)])
     assert ("另一份录入却正好选满；这关系到丙三" in applied(tmp_path, answers).err) == asked
     assert ("核定的有疑问" in tally("count", "c.xlsx", cwd=tmp_path).err) == asked
+
+
+@pytest.mark.parametrize("slips", [[(VOID, THIRD), (THIRD, VOID)], [(NEITHER, THIRD), ("○×××", "○×○×")]])
+def test_one_such_ballot_is_an_elector_s(slips: Sequence[tuple[str, str]], tmp_path: Path) -> None:
+    typed(tmp_path, slips, lead=0)
+    assert "正好选满" not in applied(tmp_path, "甲甲").err
+
+
+@pytest.mark.parametrize(("heap", "asked"), [(3, True), (1, False)])
+def test_a_heap_weighs_as_many_as_it_holds(heap: int, asked: bool, tmp_path: Path) -> None:
+    a_folder(tmp_path, present=60, contest="issued = 60")
+    for file, one, other in (("a.xlsx", VOID, "○×○○"), ("b.xlsx", THIRD, "○×○×")):
+        heaps = [(one, heap), (FOURTH, 22), (BOTH, 21 - 2 * heap), (other, heap), (THIRD, 17)]
+        rows = [(at, *marks, size) for at, (marks, size) in enumerate(heaps, 1)]
+        a_workbook(tmp_path / file, {"党委委员": [("票号", *NAMES, "张数"), *rows]})
+    tally("reconcile", "a.xlsx", "b.xlsx", "--out", "k.xlsx", cwd=tmp_path)
+    assert ("正好选满" in applied(tmp_path, "甲乙").err) == asked
 
 
 @pytest.mark.parametrize(("present", "asked"), [(60, False), (120, True)])

@@ -32,7 +32,7 @@ def typed(folder: Path, slips: Sequence[tuple[str, str]], lead: int = 2, present
     tally("reconcile", "a.xlsx", "b.xlsx", "--out", "k.xlsx", cwd=folder)
 
 
-def applied(folder: Path, answers: str) -> Run:
+def applied(folder: Path, answers: Sequence[str]) -> Run:
     sheet = settled(folder / "k.xlsx", answers)
     run = tally("reconcile", "a.xlsx", "b.xlsx", "--apply", sheet, "--out", "c.xlsx", cwd=folder)
     assert run.status == 0, run.err
@@ -100,3 +100,13 @@ def test_one_entry_made_to_agree_with_the_other(mended: str, lead: int, asked: s
     (tmp_path / "k.xlsx").write_bytes(sheet)
     run = tally("count", "a.xlsx", "--second", "b.xlsx", cwd=tmp_path)
     assert (run.status != 1, "T883" in run.err, f"现在都照{asked}录入计" in run.err) == (True, bool(asked), bool(asked))
+
+
+def test_a_ballot_is_settled_as_valid_in_that_word(tmp_path: Path) -> None:
+    a_folder(tmp_path, present=60, contest="issued = 60")
+    for file, void in (("a.xlsx", "破损"), ("b.xlsx", "")):
+        rows = [(at, *marks, void * (at == 7)) for at, marks in enumerate(papers(), 1)]
+        a_workbook(tmp_path / file, {"党委委员": [("票号", *NAMES, "整票无效"), *rows]})
+    tally("reconcile", "a.xlsx", "b.xlsx", "--out", "k.xlsx", cwd=tmp_path)
+    applied(tmp_path, ["有效"])
+    assert "有效票60张" in tally("count", "c.xlsx", cwd=tmp_path).out

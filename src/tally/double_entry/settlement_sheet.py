@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 
-from tally.ballots.ballot_columns import NUMBER_HEADING, meanings
+from tally.ballots.ballot_columns import NUMBER_HEADING, VOID_HEADING, meanings
 from tally.ballots.heading_words import SIGN, WRITE_IN
 from tally.ballots.unfollowed.routine_words import own_names
 from tally.ballots.written_cells import no_name
@@ -184,6 +184,8 @@ def _settlement(difference: Found, row: Row, table: Table, election: Election) -
             remedy = say("把选票上的内容直接填在“核定”一列（空的填“空”）")
             return "", [error("T610", table.place(row.number, row.columns[side]), found, remedy)]
         return "甲" if text in A else "乙", []
+    if cell and difference.column == VOID_HEADING and text in ("有效", "有效票"):
+        return "", []
     if not cell or not _fits(difference, "" if text in EMPTY else text, election):
         return "", [error("T612", where, say("读不懂核定的“{text}”", text=text[:20]), expected)]
     return "" if text in EMPTY else text, []

@@ -26,6 +26,7 @@ from tally.domain.problem import Problem, warning
 _ONCE_IN = 100_000  # far beyond a thousand: the two papers of one elector are not marked independently
 _WAYS, _HEAPS = 3, 5  # that prove something, at the least
 _TIMES = 3  # that one way of marking counts
+_SHEETS, _A_CAMP = 3, 5  # on which everybody has and lacks so many votes: each is met again once in five times or less
 _PAIRS = 200  # of piles; where there are more, only those of one file are compared
 
 
@@ -58,6 +59,7 @@ def told_of_other_contest(election: Election, piles: Mapping[str, Sequence[PileC
     counted = [(election.contest(contest), own) for contest, own in piles.items() if own]
     for (mine, own), (theirs, others) in combinations(counted, 2):
         pairs = _pairs(own, others) if not _of_the_same_people(mine, theirs) else []
+        copied = _every_sheet_again(own, others)
         for one, other in pairs:
             if rows := _same_marks(one, other, len(pairs)):
                 found = say(
@@ -66,7 +68,7 @@ def told_of_other_contest(election: Election, piles: Mapping[str, Sequence[PileC
                     last=rows[1],
                     other=other.name,
                 )
-            elif _same_figures(one, other, len(pairs)):
+            elif _odds_of_figures(one, other) > (ONCE_IN * len(pairs)) ** 2 or (one.name, other.name) in copied:
                 found = say("票数与 {other} 一行一行都相同，不像巧合：可能复制后没有改录", other=other.name)
             else:
                 continue
@@ -104,12 +106,22 @@ def _same_marks(one: PileCount, other: PileCount, pairs: int) -> tuple[int, int]
     return next(filter(None, found), None) if wide else None
 
 
-def _same_figures(one: PileCount, other: PileCount, pairs: int) -> bool:
+def _odds_of_figures(one: PileCount, other: PileCount) -> int:
+    """Return the `rarity` of two tally sheets that have the same lines, nought if they have not."""
     if one.seen or other.seen:
-        return False
+        return 0
     mine, theirs = ([pile.count.candidates[at] for at in _as_typed(pile)] for pile in (one, other))
     lines, ballots = mine[: len(theirs)], one.count.valid
     if lines != theirs[: len(mine)]:
-        return False
-    odds = rarity([who.approve for who in lines], ballots) * rarity([who.abstain for who in lines], ballots)
-    return odds > (ONCE_IN * pairs) ** 2
+        return 0
+    return rarity([who.approve for who in lines], ballots) * rarity([who.abstain for who in lines], ballots)
+
+
+def _every_sheet_again(own: Sequence[PileCount], others: Sequence[PileCount]) -> set[tuple[str, str]]:
+    """Return several tally sheets in pairs, by name, if all have the lines of the other contest's in turn: with two
+    candidates one sheet proves nothing."""
+    if len(own) != len(others) or not all(map(_odds_of_figures, own, others)):
+        return set()
+    least = (min(min(who.approve, pile.count.valid - who.approve) for who in pile.count.candidates) for pile in own)
+    pairs = {(one.name, other.name) for one, other in zip(own, others, strict=True)}
+    return pairs if sum(votes >= _A_CAMP for votes in least) >= _SHEETS else set()

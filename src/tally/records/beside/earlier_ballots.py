@@ -9,14 +9,15 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
-from itertools import product
+from itertools import islice, product
 from pathlib import Path
 from typing import Any
 
 from tally.ballots.ballot_file import read_ballot_file
 from tally.ballots.ballot_numbers import in_short
 from tally.ballots.files.paths import find_ballot_files
-from tally.counting.canvass import Canvass
+from tally.ballots.other_team import teams_named
+from tally.counting.canvass import Canvass, Pile
 from tally.counting.kernel import count
 from tally.counting.patterns import KEPT, Order, patterns_of
 from tally.counting.slips.exchanged import ONCE_IN
@@ -24,16 +25,18 @@ from tally.counting.twice.equal_figures import rarity
 from tally.counting.twice.pasted_across import met_again
 from tally.counting.twice.row_for_row import row_for_row
 from tally.domain.ballot import Batch
-from tally.domain.count import AnyPile
-from tally.domain.election import Election
+from tally.domain.count import AnyPile, Tallied
+from tally.domain.election import Contest, Election
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, warning
 from tally.folder.election import FILE, read_election
 from tally.records.originals import laid_out
+from tally.records.questions.at_stake import A_MINORITY, votes_of, within_reach
 from tally.records.store import read_record
 from tally.records.understood import at_hand
 
 _TEAMS = 20
+_SWING = 2  # ballots of a team for each vote by which two people may come closer in another vote
 MOST_PAIRS = _TEAMS**2  # of piles
 
 
@@ -49,7 +52,8 @@ def counted_before(canvass: Canvass, record: Mapping[str, Any]) -> list[Problem]
             earlier = read_record(path)
             problems += _same_rulings(earlier, record)
             now = _piles(election, at_hand(record, election.folder) or ())
-            problems += _same_piles(*_typed_before(earlier, path), election, now)
+            before = _typed_before(earlier, path)
+            problems += [*_same_piles(*before, election, now)] or _same_lines(*before, canvass)
     return problems
 
 
@@ -120,6 +124,29 @@ def _same_piles(
         if alike:
             found = say("有{count}张票与上一次投票的 {first} 相同，不像巧合", count=alike, first=old.name)
             yield _taken_again(new.name, found)
+
+
+def _same_lines(earlier: Election, before: Sequence[AnyPile], canvass: Canvass) -> Iterator[Problem]:
+    """Ask about a tally sheet with all figures of that team's last one, where it decides. Two or three lines may well
+    be equal by chance, but a later vote has no more."""
+    for result in canvass.results:
+        olds = [old for old in before if isinstance(old, Tallied) and old.contest == result.contest.id]
+        for old, new in islice(product(olds, (pile for pile in result.piles if not pile.seen)), MOST_PAIRS):
+            if not (result.count and _is_kept(old, earlier.contest(old.contest), new, result.contest)):
+                continue
+            if names := within_reach(result, votes_of(result.count), new.count.valid // _SWING):
+                values = {"first": old.name, "names": names}
+                found = say("每个数都与上一次投票的 {first} 相同；也可能是巧合，但关系到{names}是否当选", **values)
+                yield _taken_again(new.name, found)
+
+
+def _is_kept(old: Tallied, then: Contest, new: Pile, now: Contest) -> bool:
+    """Whether a sheet has the lines of an older one that is no other team's, and its electors are not of one mind."""
+    stood = {who.key: line for who, line in zip(then.candidates, old.count.candidates, strict=True)}
+    lines, teams = new.count.candidates, (teams_named(old.name), teams_named(new.name))
+    divided = any(min(who.approve, new.count.valid - who.approve) >= A_MINORITY for who in lines)
+    same = old.ballots == new.count.ballots and lines == tuple(stood.get(who.key) for who in now.candidates)
+    return same and divided and (teams[0] == teams[1] or not all(teams))
 
 
 def _void_again(old: Batch, new: Batch) -> str:

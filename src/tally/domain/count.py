@@ -152,3 +152,16 @@ def ahead(votes: Mapping[K, int], places: int, need: int) -> set[K]:
     """
     beaten = max([need - 1, *sorted(votes.values(), reverse=True)[places:]])
     return {who for who, got in votes.items() if got > beaten}
+
+
+def in_the_balance(
+    votes: Mapping[K, int], places: int, need: int, gains: Mapping[K, int], losses: Mapping[K, int]
+) -> set[K]:
+    """Return whose place changes if those `ahead` have their `losses` and all others their `gains`.
+
+    >>> [sorted(in_the_balance({"a": 9, "b": 7}, 1, 6, {"b": more}, {"a": 1})) for more in (0, 1, 2)]
+    [[], ['a'], ['a', 'b']]
+    """
+    now = ahead(votes, places, need)
+    moves = {who: -losses.get(who, 0) if who in now else gains.get(who, 0) for who in (*votes, *gains)}
+    return now ^ ahead({who: votes.get(who, 0) + move for who, move in moves.items()}, places, need)

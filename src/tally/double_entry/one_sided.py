@@ -15,7 +15,7 @@ import numpy as np
 from tally.ballots.ballot_numbers import in_short
 from tally.ballots.by_hand.cut_off import CutOff
 from tally.domain.ballot import Batch
-from tally.domain.count import Count, ahead
+from tally.domain.count import Count, in_the_balance
 from tally.domain.election import Contest, Election
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
@@ -124,10 +124,8 @@ def _stake(ballots: Sequence[_Settled], whole: Count, contest: Contest, election
         gains, losses = gains + (dropped - kept), losses + (kept - dropped)
     if _is_a_part(whole.ballots, contest, election):
         return _in_a_part(named(contest, gains + losses))
-    votes, need = Counter(approvals(election, contest, whole)), CutOff.of(election, contest).need()
-    elected = ahead(votes, contest.seats, need)
-    worst = {who: votes[who] - losses[who] if who in elected else votes[who] + gains[who] for who in votes | gains}
-    return _decides(named(contest, elected ^ ahead(worst, contest.seats, need)))
+    votes, need = approvals(election, contest, whole), CutOff.of(election, contest).need()
+    return _decides(named(contest, in_the_balance(votes, contest.seats, need, gains, losses)))
 
 
 def _between(entries: Sequence[Entry], contest: Contest, election: Election) -> Message | None:

@@ -9,7 +9,7 @@ from pathlib import Path
 from tally.ballots.ballot_numbers import in_short
 from tally.ballots.heading_words import COVER, HEADER_WITHIN
 from tally.ballots.rulings.rulings_file import is_a_blank_form
-from tally.domain.count import ahead
+from tally.domain.count import in_the_balance
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.recorded import Record
@@ -64,10 +64,8 @@ def _made_to_agree(record: Record, shown: str, mended: Iterable[tuple[str, str, 
         people = [who for who in (*kept["candidates"], *kept["write_ins"]) if who.get("eligible") is not False]
         bar = kept.get("places") or kept["seats"], kept["majority"]["need"] or 1
         votes = {who["name"]: who.get("approve") or 0 for who in people}
-        elected, moved = ahead(votes, *bar), len(numbers)
-        if names := elected ^ ahead(
-            {who: got + (-moved if who in elected else moved) for who, got in votes.items()}, *bar
-        ):
+        moved = dict.fromkeys(votes, len(numbers))
+        if names := in_the_balance(votes, *bar, moved, moved):
             found = say(
                 "这份核对单没有填，{office}票号{numbers}的差异现在都照{side}录入计；这关系到{names}是否当选",
                 office=office,

@@ -55,7 +55,7 @@ def test_all_mistakes_are_asked_at_once_with_their_lines(tmp_path: Path) -> None
         a_folder(tmp_path / "town"),
         ("entitled = 10", "entitled 10"),
         ("[method]", "[method"),
-        ("seats = 3", 'seats = "3名"'),
+        ("seats = 3", 'seats = "3"'),
         ("date = 2026-11-20", "date = 2026年2月30日"),
         ('"jiceng-2020"', '"jiceng-2099"'),
     )
@@ -84,6 +84,27 @@ def test_a_number_or_a_day_in_chinese_quotation_marks(old: str, new: str, tmp_pa
     assert run.status == 0, run.err
     read = run.json["contests"][0]["seats"], run.json["attendance"]["present"], run.json["election"]["date"]
     assert (read, run.err.count("T129")) == ((3, 10, "2026-11-20"), 1)
+
+
+@pytest.mark.parametrize(
+    ("old", "new"),
+    [
+        ("seats = 3", 'seats = "3名"'),
+        ("seats = 3", 'seats = "三名"'),
+        ("seats = 3", "seats = '３'"),
+        ("present = 10", 'present = "10 人"'),
+    ],
+)
+def test_a_number_with_its_measure_word_in_plain_quotation_marks(old: str, new: str, tmp_path: Path) -> None:
+    run = tally("count", typed(a_whole_folder(tmp_path), (old, new)) / "ballots.xlsx", "--json")
+    assert run.status == 0, run.err
+    assert (run.json["contests"][0]["seats"], run.json["attendance"]["present"], run.err.count("T129")) == (3, 10, 1)
+
+
+@pytest.mark.parametrize("value", ["3或4名", "约3名", "3名（含书记）", "3名、4名", "3名#另有1名", "3＃4", "是", "3月4日"])
+def test_more_than_a_number_in_plain_quotation_marks_is_refused(value: str, tmp_path: Path) -> None:
+    folder = typed(a_whole_folder(tmp_path), ("seats = 3", f'seats = "{value}"'))
+    assert tally("count", folder / "ballots.xlsx", "--json").codes == {"T105"}
 
 
 @pytest.mark.parametrize("new", ["seats = “3或4”", "seats = “3-4”", "seats = “”", "seats = “2026年11月20日”"])

@@ -195,7 +195,7 @@ class Reader:
             self.read_as(path, written, str(number))
             return number
         quoted = isinstance(written, str) and not is_of(key.type, written)
-        in_words = key.type is datetime.date and not str(written).isascii()  # "2026年12月19日"
+        in_words = not str(written).isascii()  # "9名", "2026年12月19日": TOML lets them stand only in quotes
         quoted = quoted and (plain_path(path) in self.mistyped or in_words)
         if quoted and (value := unquoted(written)) != UNREAD and is_of(key.type, value):
             self.read_as(path, f'"{written}"', as_shown(value))

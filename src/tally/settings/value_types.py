@@ -58,8 +58,9 @@ def _plain_word(text: str) -> str:
 def unquoted(text: str) -> Any:
     """Return what a text would mean without its quotation marks, `UNREAD` where that is not certain."""
     from tally.settings.mistyped import mended
+    from tally.settings.mistyped_values import REMARK
 
-    if not text.isprintable() or len(text) > _LONGEST:
+    if not text.isprintable() or len(text) > _LONGEST or {*REMARK} & {*text}:  # what follows a # would be lost
         return UNREAD
     return tomllib.loads(mended(f"value = {text}")[0]).get("value", UNREAD)
 

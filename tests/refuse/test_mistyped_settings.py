@@ -101,7 +101,9 @@ def test_a_number_with_its_measure_word_in_plain_quotation_marks(old: str, new: 
     assert (run.json["contests"][0]["seats"], run.json["attendance"]["present"], run.err.count("T129")) == (3, 10, 1)
 
 
-@pytest.mark.parametrize("value", ["3或4名", "约3名", "3名（含书记）", "3名、4名", "3名#另有1名", "3＃4", "是", "3月4日"])
+@pytest.mark.parametrize(
+    "value", ["3或4名", "约3名", "3名（含书记）", "3名、4名", "3名#另有1名", "3＃4", "是", "3月4日"]
+)
 def test_more_than_a_number_in_plain_quotation_marks_is_refused(value: str, tmp_path: Path) -> None:
     folder = typed(a_whole_folder(tmp_path), ("seats = 3", f'seats = "{value}"'))
     assert tally("count", folder / "ballots.xlsx", "--json").codes == {"T105"}

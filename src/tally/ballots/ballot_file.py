@@ -158,7 +158,7 @@ def read_workbook(
 
         mixed = [one for grid in reading.aside if "票号" in grid.texts for one in of_several_contests(grid)]
         if entry or not errors_among(aside):
-            reading.problems += mixed or [nothing_here(shown, strange, election)]
+            reading.problems += mixed or [nothing_here(shown, strange, election, reading.aside)]
         reading.refused.update(contest.id for contest in election.contests)
     elif reading.aside and not (reading.known or reading.refused or beside or reading.figures or target.area):
         reading.problems += [] if any(grid.rows for grid in reading.aside) else [_nothing_in_it(shown, target.sheet)]

@@ -129,13 +129,23 @@ def unmarked_rows(
     tail = each(rows[end:].tolist(), lambda row: untyped_ballot(grid, row, column))
     between = rows[:end][~marked[:end]]
     if headings.number is None:
-        return problems + each(between.tolist(), lambda row: empty_row(grid, row)), tail
+        return problems + each(between.tolist(), lambda row: _unmarked_heap(grid, headings, row)), tail
     silent = marked & _abstains_in_codes(grid, headings, rows)
     others = marked & ~silent if (marked & ~silent).any() else marked
     strange = unlike_numbers(grid, column, [*between.tolist(), *rows[silent].tolist()], rows[others].tolist())
     if not strange and not (all_approved and len(headings.candidates) <= seats):
         problems += blank_between(grid, column, between.tolist(), all_approved=all_approved)
     return problems + strange, tail
+
+
+def _unmarked_heap(grid: Grid, headings: Headings, row: int) -> Problem:
+    """Return the problem of a row without marks between ballots (T336). With a 张数 nobody would call it empty."""
+    column = headings.of_ballot.get("times")
+    if column is None or not (times := times_of(grid.text(row, column))):
+        return empty_row(grid, row)
+    found = say("这一行写着{count}张，却没有符号", count=times)
+    remedy = say("漏录了符号的，对照这一摞票补录；是空白票的，备注写“空白票”；没有这一摞的，删去这一行")
+    return error("T336", grid.place(row), found, remedy)
 
 
 def _is_no_approval(remark: str) -> bool:

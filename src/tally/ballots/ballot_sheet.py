@@ -13,6 +13,7 @@ from tally.ballots.by_hand.which_ballots import may_state
 from tally.ballots.diagnosis.shared_rows import of_its_contest, unless_told_apart
 from tally.ballots.doubts.sheet_doubts import ReadSheet, look_over
 from tally.ballots.layouts.arranging import within
+from tally.ballots.layouts.forms.margins import is_an_export
 from tally.ballots.layouts.layout import Part, Setting, is_of
 from tally.ballots.layouts.tallies.tally_sheet import is_a_spare_page
 from tally.ballots.matrix import read_matrix
@@ -106,6 +107,8 @@ def read_sheet(
 
         reading.problems[earlier:] = traced(brought, election.contests, reading.problems[earlier:])
         reading.problems[first:] = once_a_cell(reading.problems[first:])
+        if is_an_export(brought):
+            reading.problems[first:] = map(_of_a_form, reading.problems[first:])
         done = {pile.contest for pile in reading.piles} | skip  # the others are not to be looked for elsewhere
         reading.refused |= {contest.id for contest in named_in(grid, election.contests)} - done
     if reading.refused == refused:
@@ -167,6 +170,15 @@ def _of_a_long_sheet(problem: Problem) -> Problem:
     """Return the want of signs beside names (T682) for those who have a row for each mark, and can add no column."""
     remedy = say(
         "这张票再加一行：候选人一格写“{heading}符号”，符号一格照选票录入；票上没有画的留空",
+        heading=problem.remedy.values.get("heading"),
+    )
+    return replace(problem, remedy=remedy) if problem.code == "T682" else problem
+
+
+def _of_a_form(problem: Problem) -> Problem:
+    """Return the want of signs beside names (T682) for those who have a form's answers, and no paper to look at."""
+    remedy = say(
+        "表单里只填姓名算什么？在这一列后面加“{heading}符号”一列：算赞成的，姓名旁填“赞成”；不算的留空；纸质票照票面录入",
         heading=problem.remedy.values.get("heading"),
     )
     return replace(problem, remedy=remedy) if problem.code == "T682" else problem

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
 from pathlib import Path
 
 from tally.ballots.ballot_sheet import read_as
+from tally.ballots.layouts.forms.margins import is_an_export
 from tally.ballots.layouts.layout import Part, is_of
 from tally.ballots.other_sheets import (
     look_like_ballots,
@@ -96,10 +97,14 @@ def accompanies(name: str, grid_of: Callable[[str], Grid]) -> bool:
     return name.strip() in (AGREEMENT, SCANNED_PAGES) or holds_rulings(name)
 
 
-def nothing_here(shown: str, names: Sequence[str], election: Election) -> Problem:
-    """Return the problem of a file none of whose sheets (`names`) is any contest's (T353)."""
+def nothing_here(shown: str, names: Sequence[str], election: Election, grids: Iterable[Grid] = ()) -> Problem:
+    """Return the problem of a file none of whose sheets (`names`, with their `grids`) is any contest's (T353)."""
     contest = election.contests[0]
     people = tuple(candidate.name for candidate in contest.candidates[:2])
+    if form := next(filter(is_an_export, grids), None):
+        found = say("像是网上表单的导出，里面却认不出候选人的姓名（{names}……）", names=people)
+        remedy = say("核对是不是这次选举的表单；导出的是选项序号的，改为按选项文本导出")
+        return error("T353", form.place(), found, remedy)
     headed = say("表头写 票号、{names}……（一人一列），或者写 票号、赞成的候选人（一格里写几个姓名）", names=people)
     if Path(shown).suffix.lower() in DELIMITED | COLUMNAR:
         found = say("文件里看不出是谁的选票：没有写着候选人姓名的表头")

@@ -120,20 +120,37 @@ def rulings_beside(election: Election, sheets: Iterable[Table], problems: list[P
 
 
 def left_behind(election: Election, sheets: Iterable[Table], applied: Iterable[Ruling] = ()) -> list[Problem]:
-    """Warn of rulings in a workbook that is not itself counted, a second entry or one that is converted (T511)."""
+    """Warn of rulings in a workbook that is not itself counted, a second entry or one that is converted (T511).
 
-    def decision(one: Ruling) -> tuple[object, ...]:
-        return one.contest, number_key(one.ballot), one.places, one.read_as, one.name
+    Where one that is `applied` says otherwise of the same place, both are named: the one cannot be added to the other.
+    """
 
-    files: dict[object, list[str]] = {}
+    def where(one: Ruling) -> tuple[object, ...]:
+        return one.contest, number_key(one.ballot), one.places
+
+    counted: dict[object, list[Ruling]] = {}
     for one in applied:
-        files.setdefault(decision(one), []).append(one.file)
-    found, remedy = say("这条裁定不在用来计票的文件里，不会计入"), say("要照它计的，写进 rulings.toml")
+        counted.setdefault(where(one), []).append(one)
     flaws: list[Problem] = []
-    read = rulings_beside(election, sheets, flaws)
-    lost = [one.place for one in read if all(are_other_teams(one.file, file) for file in files.get(decision(one), ()))]
-    lost += (one.place for one in errors_among(flaws))  # somebody has ruled, though not in due form
-    return [warning("T511", where, found, remedy) for where in dict.fromkeys(lost)]
+    lost: dict[str, Ruling | None] = {}
+    for one in rulings_beside(election, sheets, flaws):
+        rivals = [other for other in counted.get(where(one), ()) if not are_other_teams(one.file, other.file)]
+        if all((other.read_as, other.name) != (one.read_as, one.name) for other in rivals):
+            lost[one.place] = rivals[0] if rivals else None
+    for flaw in errors_among(flaws):  # somebody has ruled, though not in due form
+        lost.setdefault(flaw.place, None)
+    return [_not_applied(*each) for each in lost.items()]
+
+
+def _not_applied(where: str, rival: Ruling | None) -> Problem:
+    if rival is None:
+        return warning(
+            "T511", where, say("这条裁定不在用来计票的文件里，不会计入"), say("要照它计的，写进 rulings.toml")
+        )
+    found = say(
+        "票号{ballot}的同一处，这里与 {other} 裁定得不一样；计入的是那一条", ballot=rival.ballot, other=rival.place
+    )
+    return warning("T511", where, found, say("请监票人对照选票确认是哪一条；是这一条的，改正那一条"))
 
 
 def holds_rulings(name: str) -> bool:

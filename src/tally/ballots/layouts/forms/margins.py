@@ -43,6 +43,12 @@ def row_of_questions(grid: Grid) -> int | None:
     return lines[0][0] if lines else None
 
 
+def is_an_export(grid: Grid) -> bool:
+    """Whether a sheet has the columns that a form adds: a time and more, such as a source or who answered."""
+    row = row_of_questions(grid)
+    return row is not None and len(noted_columns([*map(folded, grid.row_texts(row))])) > 1
+
+
 def from_its_headings(grid: Grid) -> Grid:
     """Return an export without the title and the lines that somebody has put above it; any other sheet as it is."""
     row = row_of_questions(grid)

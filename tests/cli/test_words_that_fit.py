@@ -1,0 +1,73 @@
+"""A message speaks of the sheet that people have before them, and what it advises can be done there."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from building import NAMES, TEN, a_folder, a_workbook, ballot_rows
+from running import Run, tally
+
+RULINGS = ["选票类别", "票号", "列", "认定为", "裁定人", "理由"]
+
+
+def counted(folder: Path, rows: list[list[Any]]) -> Run:
+    a_workbook(a_folder(folder) / "票.xlsx", {"Sheet1": rows})
+    return tally("count", "票.xlsx", "--json", cwd=folder)
+
+
+def the(code: str, run: Run) -> Any:
+    (problem,) = (one for one in run.json["problems"] if one["code"] == code)
+    return problem
+
+
+def answers(options: tuple[str, ...] = NAMES) -> list[list[Any]]:
+    ticked = ("┋".join(name for name, sign in zip(options, one, strict=True) if sign == "○") for one in TEN)
+    rows = ([at, f"2026/11/20 10:{at:02}:{at * 7 % 60:02}", "微信", names] for at, names in enumerate(ticked, 1))
+    return [["序号", "提交答卷时间", "来源", "1、请选择党委委员"], *rows]
+
+
+def test_a_heap_without_marks_is_no_empty_row(tmp_path: Path) -> None:
+    rows: list[list[Any]] = [["张数", *NAMES, "备注"], [5, *"○○○×"], [2], [3, *"○○×○"]]
+    assert the("T336", counted(tmp_path, rows))["found"] == "这一行写着2张，却没有符号"
+    rows[2] += ["", "", "", "", "空白票"]
+    assert [one["abstain"] for one in counted(tmp_path, rows).json["contests"][0]["candidates"]] == [2] * 4
+
+
+def test_a_form_exported_as_numbers_of_options(tmp_path: Path) -> None:
+    problem = the("T353", counted(tmp_path, answers(tuple("1234"))))
+    assert (problem["place"], "按选项文本导出" in problem["remedy"]) == ("票.xlsx › Sheet1", True)
+
+
+def test_a_list_with_a_time_is_not_called_a_form(tmp_path: Path) -> None:
+    assert "表单" not in the("T353", counted(tmp_path, [["事项", "完成时间"], ["布置会场", "8:00"]]))["found"]
+
+
+def test_a_bare_name_on_a_form_is_asked_about_without_a_paper(tmp_path: Path) -> None:
+    rows = answers()
+    rows[0].append("2、另选他人")
+    rows[-1].append("钱夏至")
+    assert "加“另选他人1符号”一列：算赞成的，姓名旁填“赞成”" in the("T682", counted(tmp_path, rows))["remedy"]
+    rows[0].append("另选他人1符号")
+    rows[-1].append("赞成")
+    assert counted(tmp_path, rows).status == 0
+
+
+@pytest.mark.parametrize(
+    ("theirs", "said"),
+    [
+        ((10, "丁四", "不赞成"), "票号10的同一处，这里与 甲.xlsx › 裁定"),
+        ((9, "丁四", "不赞成"), "不在用来计票的文件里"),
+        ((10, "丙三", "不赞成"), "不在用来计票的文件里"),
+        ((10, "丁四", "赞成"), ""),
+    ],
+)
+def test_two_entries_with_rulings_of_their_own(theirs: tuple[Any, ...], said: str, tmp_path: Path) -> None:
+    rows = ballot_rows([*TEN[:9], "×○○？"])
+    for file, ruling in (("甲.xlsx", (10, "丁四", "赞成")), ("乙.xlsx", theirs)):
+        ruled = [RULINGS, ["党委委员", *ruling, "罗白云", "对照原票"]]
+        a_workbook(a_folder(tmp_path) / file, {"党委委员": rows, "裁定": ruled})
+    err = tally("count", "甲.xlsx", "--second", "乙.xlsx", cwd=tmp_path).err
+    assert ("T511" in err, said in err) == (bool(said), True), err

@@ -14,6 +14,8 @@ import pytest
 from building import a_folder, a_workbook
 from running import tally
 
+pytestmark = pytest.mark.long
+
 PEOPLE = ("孙惊蛰", "周谷雨", "王小满", "何秋分", "陈大雪")
 TEAMS = ("一组", "二组", "三组")
 Rows = list[Sequence[object]]

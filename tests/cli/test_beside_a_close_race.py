@@ -14,6 +14,8 @@ import pytest
 from building import NAMES, a_whole_folder, a_workbook, ballot_rows
 from running import Run, tally
 
+pytestmark = pytest.mark.long
+
 PEOPLE = ("王小满", "周谷雨", "何秋分", "陈大雪")
 BALLOTS = [*["○○○×"] * 20, *["○○×○"] * 18, *["○×○○"] * 8, *["×○○○"] * 14]  # 46, 52, 42, 40
 random.Random(3).shuffle(BALLOTS)

@@ -12,6 +12,8 @@ from openpyxl import load_workbook
 from building import a_folder, a_workbook
 from running import Run, tally
 
+pytestmark = pytest.mark.long
+
 NAMES = ("王小满", "周谷雨", "马立春", "何秋分", "陈大雪")
 USUAL = "○○○××"
 MIXED = Random(3).sample([USUAL] * 14 + ["○○×○×"] * 8 + ["○×○×○"] * 4 + ["×○○○×"] * 4, 30)

@@ -16,6 +16,8 @@ from tally.counting.slips.exchanged_stretch import exchanged_stretches
 from tally.domain.legend import Mark
 from typists import settled
 
+pytestmark = pytest.mark.long
+
 NAMES = ("王小满", "周谷雨", "何秋分", "陈大雪", "郑小暑")
 WAYS = {"○○○××": 28, "○○×○×": 24, "○×○○×": 14, "×○○○×": 14, "○×○×○": 6, "×○×○○": 6, "○○××○": 4}
 

@@ -14,6 +14,8 @@ from running import Run, tally
 from tally.ballots.notes.unused import Unused
 from tally.ballots.notes.unused_account import account
 
+pytestmark = pytest.mark.long
+
 LIST = [("姓名",), *zip(NAMES)]
 Rows = Sequence[Sequence[object]]
 

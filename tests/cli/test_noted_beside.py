@@ -15,6 +15,8 @@ from PIL.Image import new
 from building import NAMES, TEN, a_folder, a_workbook, ballot_rows
 from running import tally
 
+pytestmark = pytest.mark.long
+
 SIX = (*NAMES, "戊五", "己六")
 
 

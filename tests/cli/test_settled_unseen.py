@@ -12,6 +12,8 @@ from building import NAMES, a_folder, a_workbook, ballot_rows
 from running import Run, tally
 from typists import settled
 
+pytestmark = pytest.mark.long
+
 THIRD, FOURTH, BOTH, NEITHER, VOID = "○○○×", "○○×○", "×○○○", "○○××", "○○○○"
 
 

@@ -164,6 +164,10 @@ def _doubts(election: Election, book: RuleBook) -> Iterator[Problem]:
     from tally.rules.officers import officer_problems
 
     yield from [*margin_in_doubt(election), *gone_by_the_list(election)] or fewer_columns(election, book)
+    for path in sorted(path for path in election.folder.glob("[!~.]*") if "办法" in path.stem and path.is_file()):
+        from tally.records.loose_texts import another_method
+
+        yield from another_method(path, path.name, election)
     for problem, _ in officer_problems(book, election.officers, election.contests):  # perhaps only a signature
         yield warning(
             problem.code,

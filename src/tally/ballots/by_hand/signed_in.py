@@ -2,15 +2,19 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from itertools import takewhile
 
+from tally.ballots.by_hand.labels import title_of
 from tally.ballots.heading_words import HEADER_WITHIN
 from tally.domain.legend import fold
 from tally.domain.regex import regex
 from tally.sheets.grid import Grid
 
-_SIGNS_IN = regex("(是否)?(签到|到会|出席|签名|签字)(情况|状态|时间)?")
+SIGNS_IN = "签到|到会|出席|签名|签字|参会|考勤|出勤|点名|领票"
+_SIGNS_IN = regex(f"(是否)?({SIGNS_IN})(人?签[名字])?(情况|状态|时间)?|到")
+_OF_A_SITTING = regex(r".*([上下]午|\d[日号]|[\d一二三]天|大会|会议|选举)\W?|\d{4}-\d\d-\d\d.*|\d{1,2}[./]\d{1,2}")
 _CAME = regex(r"[√✓✔○是1]|已?(签到?|到会?)|出席|[-/\d]{1,12}:\d\d(:\d\d)?")
 _ABSENT = regex("(因[病事公])?([请病事]假|缺席)|未到会?|[×否]")
 ANOTHER_SITTING = regex("预备会|[开闭]幕|培训|报到|讨论|座谈|演练|彩排|主席团|[上下]午|第.天|第.次(全体)?会议")
@@ -19,9 +23,10 @@ _NO_ELECTOR = regex(r"列席|特邀|旁听|无选举权|预备党员")
 
 def signed_in(grid: Grid) -> Iterator[tuple[int, int]]:
     """Yield for each such column how many people are ticked off, or have put their name, guests apart; and how many
-    are called absent, nought unless these are all the others."""
+    are called absent, nought unless these are all the others. A list called so may head its columns with sittings."""
     for head in grid.rows_with(lambda text: fold(text).endswith("姓名"), HEADER_WITHIN, digits=False)[:1]:
-        columns = [at for at, text in enumerate(grid.row_texts(head)) if _SIGNS_IN.fullmatch(fold(text))]
+        named = [at for at, text in enumerate(grid.row_texts(head)) if _SIGNS_IN.fullmatch(fold(text))]
+        columns = named or _sittings(grid, head)
         lines = (grid.row_texts(row) for row in range(head + 1, grid.rows if columns else 0))
         rows = [
             row for row in takewhile(lambda row: "列席" not in row[0], lines) if not _NO_ELECTOR.search("|".join(row))
@@ -33,7 +38,12 @@ def signed_in(grid: Grid) -> Iterator[tuple[int, int]]:
             people = {tuple(text for text in row if not text.isascii()) for row in signed}
             came = len(people if "时间" in grid.text(head, at) else signed)  # a machine notes who comes in twice
             absent = sum(_ABSENT.fullmatch(fold(row[at])) is not None for row in rows)
-            yield from [(came, absent if came + absent == len(rows) and not columns[1:] else 0)] if came else ()
+            yield from [(came, absent if came + absent == len(rows) and len(named) == 1 else 0)] if came else ()
+
+
+def _sittings(grid: Grid, head: int) -> list[int]:
+    headings = map(fold, grid.row_texts(head) if re.search(SIGNS_IN, title_of(grid)) else ())
+    return [at for at, text in enumerate(headings) if _OF_A_SITTING.fullmatch(text) and "预备会" not in text]
 
 
 def not_on_leave(grid: Grid) -> Iterator[int]:

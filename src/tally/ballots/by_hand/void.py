@@ -149,7 +149,8 @@ def _nearly_its_own(grid: Grid, piles: Sequence[Pile], election: Election) -> It
     said = _said_of_the_pile(grid, piles) if piles else []
     numbers, typed = [number for _, number in said], [pile.batch.ballots for pile in piles]
     if said and {sum(numbers), *numbers}.isdisjoint({sum(typed), *typed}):
-        most = most_ballots(piles[0].contest, election)
+        alone = not election.title and sum(typed) >= most_ballots(piles[0].contest, election)
+        most = 0 if alone else most_ballots(piles[0].contest, election)  # a trial knows the hall only by these rows
         for text in [text for text, number in said if is_a_slip(number, typed[0], most)][:1]:
             found = say("表里写着“{text}”，这张表录入的是{count}张", text=text, count=typed[0])
             yield warning("T857", grid.place(), found, RECOUNT)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Sequence
 from functools import reduce
 from itertools import chain, islice, product
@@ -25,6 +26,7 @@ from tally.ballots.by_hand.results import (
     is_read,
     teams_among,
 )
+from tally.ballots.by_hand.signed_in import SIGNS_IN
 from tally.ballots.heading_words import COVER
 from tally.ballots.notes.own_words import most_ballots
 from tally.ballots.notes.stray_names import stray_names
@@ -43,7 +45,7 @@ _ADDED = regex(r"^[-+\d正止下丅丁一]*$|[票加减补计]|调整|赞成|同
 _STRETCH = regex(r"(?<![-\d.年月])(票号:?)?(\d{1,4})号?[-—–~至到]+第?(\d{1,4})(?(1)|[号张])")
 _TEAMS, _SLIP, _TELLING = 8, 2, 4  # at most so many teams, votes off; at least so many candidates
 _STATES = regex(
-    r"(?m)(?<!整票)(?<!部分)([应实]到|实[发收]|发[出放]|[收领]回|[有无]效|废票)|签到|^(是否)?(到会|出席|签[名字])"
+    rf"(?m)(?<!整票)(?<!部分)([应实]到|实[发收]|发[出放]|[收领]回|[有无]效|废票)|签到|^(是否)?({SIGNS_IN}|到$)"
 )
 _MOST_WORDS = 5_000  # distinct texts of a sheet that people look through themselves
 
@@ -110,7 +112,8 @@ def may_state(grid: Grid) -> bool:
     """Whether a sheet has any of the words with which the figures of a count are stated. Those on the program's own
     cover are read by `against_cover`."""
     words = "\n".join(map(grid.texts.__getitem__, grid.texts.words)) if len(grid.texts.words) <= _MOST_WORDS else ""
-    return HELP[0] not in words and _STATES.search(words.replace(" ", "")) is not None
+    called = re.search(SIGNS_IN, title_of(grid)) and "姓名" in words
+    return HELP[0] not in words and bool(called or _STATES.search(words.replace(" ", "")))
 
 
 def other_statements(

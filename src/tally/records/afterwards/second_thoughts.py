@@ -30,7 +30,7 @@ from tally.records.beside.barred_elsewhere import barred_elsewhere
 from tally.records.beside.held_before import held_before
 from tally.records.beside.notes import notes_beside
 from tally.records.beside.other_candidates import margin_in_doubt
-from tally.records.beside.other_folders import other_folders
+from tally.records.beside.other_folders import copies_beside, other_folders, taken_into_a_folder
 from tally.records.beside.other_results import counted_for_another_end
 from tally.records.beside.recorded_count import MOST_FILES
 from tally.records.beside.saved_early import saved_early
@@ -57,7 +57,8 @@ def after_counting(canvass: Canvass, record: Mapping[str, Any], places: Sequence
     lies round its folder or round those of the counting `places` (T873, T606)."""
     election = canvass.election
     around = (*other_folders(election, record, places), *outside(record, election.folder))
-    return [*second_thoughts(canvass, record), *around]
+    copies = () if any(one.code == "T873" for one in around) else copies_beside(election, record)
+    return [*second_thoughts(canvass, record), *around, *copies]
 
 
 def second_thoughts(
@@ -76,7 +77,9 @@ def second_thoughts(
         *not_counted(election, record, told, canvass.remarks),
         *about_the_elected(canvass, record, trial=trial),
     ]
-    if not trial:
+    if trial:
+        problems += taken_into_a_folder(files)
+    else:
         problems += (*overfull_boxes(record), *corrected_in_tables(election.folder))
         problems += other_settings(said_before(election.folder / OUT), record)
         unfinished = [*unfinished_settings(election, record)]

@@ -37,7 +37,8 @@ def _fewer_present(grid: Grid, election: Election) -> Iterator[Problem]:
     """Warn where a list of nearly all has fewer people than are counted as present: then ballots are too many."""
     present = election.attendance.present or 0
     whole = grid.rows > present and not ANOTHER_SITTING.search(title_of(grid))  # else it is one delegation's
-    for noted in (*(came for came, _ in signed_in(grid)), *not_on_leave(grid)) if whole else ():
+    fullest = sorted(came for came, _ in signed_in(grid))[-1:] if whole else []  # of several sittings
+    for noted in (*fullest, *not_on_leave(grid)) if whole else ():
         if 3 * present <= 4 * noted < 4 * present:
             found = say("照这里的签到、请假，实到至多{noted}名，计票按{present}名", noted=noted, present=present)
             yield warning("T857", grid.place(), found, COUNT_HEADS)

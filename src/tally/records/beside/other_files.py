@@ -10,7 +10,7 @@ from collections.abc import Iterator, Sequence, Set
 from contextlib import suppress
 from pathlib import Path
 
-from tally.ballots.ballot_file import SCANNED_PICTURES
+from tally.ballots.ballot_file import SCANNED_PICTURES, read_ballot_file
 from tally.ballots.notes.beside_lists import remarks_on_candidates
 from tally.ballots.notes.unused import Unused, discreet, quoted_line
 from tally.ballots.rulings.rulings_file import SHEETS
@@ -25,11 +25,12 @@ from tally.domain.recorded import Record
 from tally.domain.regex import regex
 from tally.records import journal
 from tally.records.beside.other_candidates import is_against, short_lines
-from tally.records.beside.workbooks import MOST_BYTES, left_with_the_congress, workbooks_beside
+from tally.records.beside.workbooks import MOST_BYTES, left_with_the_congress, too_wide, workbooks_beside
 from tally.records.lying_about import TEXTS, misnamed_workbooks, put_by_people, rooms
 from tally.records.printed.paper_index import is_a_paper
 from tally.records.vote_chain import OUT, seen_from
 from tally.sheets.formats.xlsx import Spreadsheet
+from tally.sheets.paths import SheetPath
 from tally.sheets.workbook import open_workbook
 
 _KINDS = TEXTS | {".pdf", ".ofd", ".jpg", ".jpeg", ".png", ".heic", ".bmp", ".rtf", ".zip", ".rar", ".7z", ".fods"}
@@ -38,8 +39,9 @@ _IN_PLACE_OF_A_SHEET = _KINDS - {".txt", ".md"} | {".lnk", ".url"} | _SAVED_AS
 _NAMED = 5  # files
 _OF_BALLOTS = regex("[选张号废效疑]票|[党纪]委[票0-9]|[列行]录|票箱|\\d张")
 _OF_THE_COUNT = regex("票|更正|[当落]选")  # in a name
-_A_CORRECTION = regex("更正|勘误|补录|录[错反]|裁定|[废疑]票|无效票|号票")  # in a name
+_A_CORRECTION = regex("[更改订纠]正|勘误|补录|录[错反]|[差纠改]错|裁定|[废疑错]票|(无效|问题)票|号票")  # in a name
 _OF_A_PART = regex(r"会场|票箱|代表团|计票[单点]|录入表|电脑\d|[\d一二三四五六七八九十甲乙丙丁A-D]小?组")
+_SIGNED = regex(r"([^\d○〇×√]{1,8})[○〇×√]")
 _SHORT = 400  # bytes; a longer text is a speech or a method
 _MOST, _BOOKS = 64, 16  # files; workbooks that are opened
 _SMALL, _A_PAGE, _FEW = 1 << 15, 1000, 48  # bytes, cells, filled ones
@@ -116,12 +118,23 @@ def slips_beside(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Unused]:
     for path in sorted(beside, key=lambda path: (path.suffix, path))[: 2 * _BOOKS]:
         texts = _short_texts(path)
         undoing = (text for text in texts if weight(text) == UNDOES) if len(texts) <= _FEW else ()
-        if ours := [text for text in undoing if _OF_BALLOTS.search(text) or is_against(text, people)]:
+        ours = [text for text in undoing if _OF_BALLOTS.search(text) or is_against(text, people)]
+        if ours := ours or [text for text in texts if path.suffix == ".txt" and _gives_a_mark(text, people)]:
             known.add(path)
             yield Unused(path.as_posix(), tuple(quoted_line([text]) for text in ours), len(ours))
     others = put_by_people(Path(), homes, _KINDS | SHEETS) - known
     if names := tuple(discreet(path.as_posix()) for path in sorted(others) if _A_CORRECTION.search(path.stem)):
         yield Unused("", names, len(names), beside=True)
+
+
+def _gives_a_mark(line: str, people: Sequence[str]) -> bool:
+    """Whether a line has a number, and a sign behind a candidate's name or surname.
+
+    >>> [_gives_a_mark(line, ["何秋分"]) for line in ("21 27 何×", "8号 何秋分 应为○", "1920×1080", "何秋分○")]
+    [True, True, False, False]
+    """
+    signed = (mark[1] for mark in _SIGNED.finditer(line[:_SHORT]))
+    return any(map(str.isdecimal, line)) and any(who[:1] in before for before in signed for who in people)
 
 
 def among_teams(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Message]:
@@ -133,7 +146,10 @@ def among_teams(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Message]:
     stems = {file.stem for file in files}
     for home, teams in sorted(Counter(file.parent for file in files).items()):
         others = put_by_people(Path(), [home], _IN_PLACE_OF_A_SHEET) - known
-        others |= {*filter(_is_empty, put_by_people(Path(), [home], SHEETS))} - known  # a copy that broke off
+        books = put_by_people(Path(), [home], SHEETS) - known - files
+        others |= {*filter(_is_empty, books)}  # a copy that broke off
+        parts = sorted(path for path in books if _OF_A_PART.search(path.stem))[:_BOOKS]
+        others |= {path for path in parts if _yields_nothing(path, canvass.election)}
         others = others if teams > 1 else {path for path in others if _OF_A_PART.search(path.stem)}
         others -= {path for path in others if path.stem in stems}  # printed from these
         others |= {*misnamed_workbooks([home], files)} - known  # a download that was not finished
@@ -142,6 +158,13 @@ def among_teams(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Message]:
 
             if names := tuple(path.as_posix() for path in sorted(others) if not is_a_usual_paper(path)):
                 yield say("旁边的 {files} 没有读。是一个组的票的，要来录入表，一起给出。", files=names[:_NAMED])
+
+
+def _yields_nothing(path: Path, election: Election) -> bool:
+    """Whether no ballots and no tally sheet can be read in a workbook: then it was held against nothing."""
+    return (
+        _is_large(path) or bool(too_wide([path])) or not read_ballot_file(election, SheetPath(path), entry=True).piles
+    )
 
 
 def _is_empty(path: Path) -> bool:

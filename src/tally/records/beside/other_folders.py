@@ -7,15 +7,24 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
+from filecmp import cmp
+from functools import cache
 from pathlib import Path
 from typing import Any
 
+from tally.ballots.files.versions import called
 from tally.ballots.rulings.rulings_file import FILE as RULINGS
+from tally.domain.command_line import argument
 from tally.domain.election import Election
 from tally.domain.message import say
-from tally.domain.problem import Problem, warning
+from tally.domain.problem import Problem, Problems, warning
 from tally.folder.election import FILE
 from tally.folder.roster import ROSTER
+from tally.records import journal
+from tally.records.vote_chain import OUT
+
+_FOLDERS = 16  # a trial may be run on somebody's desktop
+_WHICH = say("核对哪一份是改好的；要计另一份的，重新计票")
 
 
 def other_folders(election: Election, record: Mapping[str, Any], places: Iterable[Path] = ()) -> Iterator[Problem]:
@@ -41,7 +50,55 @@ def other_folders(election: Election, record: Mapping[str, Any], places: Iterabl
         for home in (home for home in dict.fromkeys(homes) if not own.is_relative_to(home)):
             for name in (name for name in names if _content(home / name) not in (None, _content(own / name))):
                 found = say("与计票所用的选举目录里的不同，没有读入")
-                yield warning("T873", str(home / name), found, say("核对哪一份是改好的；要计另一份的，重新计票"))
+                yield warning("T873", str(home / name), found, _WHICH)
+
+
+def copies_beside(election: Election, record: Mapping[str, Any]) -> Iterator[Problem]:
+    """Warn of what was changed later in a copy of the folder that lies next to it: 柳溪镇 - 副本 (T873)."""
+    names = dict.fromkeys((*(file["path"] for file in record["inputs"] if file["path"][:3] != "../"), RULINGS, ROSTER))
+    with suppress(OSError):
+        own = election.folder.resolve()
+        for home in sorted(path for path in own.parent.iterdir() if _is_a_copy(path.name, own)):
+            for name in (name for name in names if _is_later(home / name, own / name)):
+                found = say("旁边这份选举目录里的是后来保存的，与所计的不同，没有读入")
+                yield warning("T873", f"../{home.name}/{name}", found, _WHICH)
+
+
+def _is_a_copy(name: str, own: Path) -> bool:
+    """Whether a folder of some name next to an election's is called a version of it, or after it with its settings."""
+    if name == own.name or (mine := _called(own.name)) not in name or not (own.parent / name / FILE).is_file():
+        return False
+    return _called(name) == mine or (not name.isascii() and cmp(own.parent / name / FILE, own / FILE, shallow=False))
+
+
+@cache
+def _called(folder: str) -> str:
+    return called(f"{folder}.folder")  # whatever follows a point in its name is no ending
+
+
+def taken_into_a_folder(files: Iterable[str]) -> Iterator[Problem]:
+    """Warn of a trial's files of which `init` has made a copy that was changed since: the work goes on there (T873)."""
+    for file in map(Path, [*files][:_FOLDERS]):
+        for settings in sorted({*Path().glob(f"*/{FILE}"), *file.parent.glob(f"*/{FILE}")})[:_FOLDERS]:
+            with suppress(Problems, OSError, KeyError, AttributeError, TypeError):  # no journal, or not as written
+                if copy := _changed_copy(file, settings.parent):
+                    found = say("试算的是原来的文件；选举目录里的 {copy} 后来改过，改动没有计入", copy=copy.as_posix())
+                    remedy = say("计改过的那一份：tally count {file}", file=argument(copy.as_posix()))
+                    yield warning("T873", file.as_posix(), found, remedy)
+
+
+def _changed_copy(file: Path, folder: Path) -> Path | None:
+    for line in (line for line in journal.read(folder / OUT) if line["act"] == "copied"):
+        copy = folder / line["details"]["path"]
+        if any((folder / source).resolve() == file.resolve() for source in line["inputs"]):
+            return copy if _is_later(copy, file) and journal.sha256(copy) != line["details"]["sha256"] else None
+    return None
+
+
+def _is_later(path: Path, counted: Path) -> bool:
+    """Whether a file differs from one that was counted, or that is not there, and was saved after it."""
+    later = path.is_file() and (not counted.is_file() or path.stat().st_mtime > counted.stat().st_mtime)
+    return later and not (counted.is_file() and cmp(path, counted, shallow=False))
 
 
 def _content(path: Path) -> bytes | None:

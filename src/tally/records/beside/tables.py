@@ -59,7 +59,7 @@ def in_a_table(grid: Grid, election: Election, ruled: Collection[str], counted: 
     numbered = grid.rows_with(lambda text: kind_of(text) == "number", HEADER_WITHIN)
     listed = numbered or (len(grid.texts.words) < 3 and len(grid.texts) > len(grid.texts.words))
     said = listed and (some := piles()) and (beside_numbers(grid, some) or notes_aside(called, some))
-    if said and _are_ballots(grid):
+    if (said or numbered) and _are_ballots(grid):
         found = say("这里像是还有一摞选票，表头却不是候选人的姓名，没有计入")
         yield warning("T879", grid.file, found, say("是这次的票的，表头改成姓名，一起给出；不是的，移走"))
     elif said:
@@ -89,7 +89,7 @@ def in_a_table(grid: Grid, election: Election, ruled: Collection[str], counted: 
 
 def _are_ballots(grid: Grid) -> bool:
     """Tell whether most rows of a table have several approvals; a list of rulings has one answer in each."""
-    approvals = grid.told(lambda text: fold(text) in ("○", "√", "赞成"))[grid.codes].sum(axis=0)
+    approvals = np.array([fold(text) in _FOR for text in grid.texts])[grid.codes].sum(axis=0)
     return 2 * int(np.count_nonzero(approvals > 2)) > grid.rows
 
 

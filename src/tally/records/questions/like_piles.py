@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from itertools import accumulate, chain, combinations, groupby, islice
+from itertools import accumulate, chain, combinations, groupby, islice, permutations
 from math import comb
 
 from tally.ballots.layouts.tallies.team_names import is_sum
@@ -28,6 +28,7 @@ from tally.records.questions.at_stake import A_MINORITY, is_told, typed_singly, 
 from tally.records.questions.team_twice import team_twice
 
 _WORTH_A_LOOK = 50  # once in so many honest counts
+_BEGUN = 3  # ballots of a pile for each one of a false start
 _SIZES = 4  # that differ among a pile's heaps
 _USUAL, _BEYOND = 2, 6  # heaps that any two teams share in a contest; none of 10,000 honest halls had six more
 _BOTH_SHEETS = say("对照两个组的纸质计票单；没有错的不用改")
@@ -110,6 +111,27 @@ def nearly_equal_piles(canvass: Canvass, result: ContestResult, said: Sequence[P
                 pile=second,
                 count=same.agree,
                 first=first,
+                names=names,
+            )
+
+
+def false_starts(canvass: Canvass, result: ContestResult, said: Sequence[Problem]) -> Iterator[Message]:
+    """Yield a trial's piles that are just the first ballots of a far longer one, where they can turn a seat: somebody
+    began anew in another file. So few agree by chance too, but in a trial no number from the box tells."""
+    singly = typed_singly(canvass, result) if len(result.piles) <= TEAMS and not canvass.election.title else []
+    piles = [(one.name, one.marks) for one in singly if one.marks is not None]
+    if result.count is None or any(is_told(one, canvass, said) for one in result.piles):
+        return
+    for (name, few), (longer, many) in permutations(piles, 2):
+        size = few.shape[1]
+        begins = 0 < _BEGUN * size <= many.shape[1] and (few == many[:, :size]).all()
+        if begins and (names := within_reach(result, votes_of(result.count), size)):
+            yield say(
+                "先核对 {pile}：{count}张票与 {first} 开头的依次相同。"
+                "可能是巧合；要是录了个开头又从头录的，不要计它，关系到{names}的结果。",
+                pile=name,
+                count=size,
+                first=longer,
                 names=names,
             )
 

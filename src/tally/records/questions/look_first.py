@@ -20,7 +20,7 @@ from tally.domain.message import Message, say
 from tally.domain.pile_name import pile_called
 from tally.domain.problem import Problem
 from tally.records.questions.at_stake import decided_by, is_told, votes_of, within_reach
-from tally.records.questions.like_piles import equal_piles, nearly_equal_piles
+from tally.records.questions.like_piles import equal_piles, false_starts, nearly_equal_piles
 from tally.records.questions.losing_leaders import losing_leaders
 from tally.records.questions.miscopied_lines import perhaps_miscopied
 from tally.records.questions.other_readings import printed_as_listed, unproven_order
@@ -60,7 +60,7 @@ def look_first(canvass: Canvass, said: Sequence[Problem], *, whole: bool = True)
     said = [one for one in said if "numbers" not in one.found.values]  # a word on single ballots hides no stretch
     for result in canvass.results:
         yield from warnings_that_decide(canvass, result)
-        looks = (equal_piles, rare_ballots_twice, tidy_stretches, nearly_equal_piles, _unlike, two_camps)
+        looks = (equal_piles, false_starts, rare_ballots_twice, tidy_stretches, nearly_equal_piles, _unlike, two_camps)
         yield from islice(ranked_figures(result, listed=bool(canvass.election.title)), 1)
         yield from islice(chain(*(look(canvass, result, said) for look in looks)), 1)
         yield from islice(perhaps_miscopied(canvass, result, said), 1)

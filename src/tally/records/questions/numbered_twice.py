@@ -11,6 +11,7 @@ from tally.counting.canvass import Pile
 from tally.counting.numberings import numberings, of_every_ballot
 from tally.counting.seen_numbers import FEW, Numbers, doubles
 from tally.counting.shared_numbers import within_heaps
+from tally.counting.twice.even_deal import TEAMS
 from tally.domain.message import say
 from tally.domain.problem import Problem, Severity, warning
 
@@ -20,11 +21,13 @@ _REMEDY = say("核对是否重复录入了同一张票；票号不能重复")
 
 
 def numbered_twice(piles: Sequence[Pile], *, each_from_one: bool) -> Iterator[Problem]:
-    """Warn (T355) of piles that may be numbered `each_from_one`, run on instead and overlap; of a number that is also
-    within a heap's 1-12; and of A-44 beside A-044."""
+    """Warn (T355) of piles that may be numbered `each_from_one`, run on instead and overlap, or hold a few of the
+    others' numbers; of a number that is also within a heap's 1-12; and of A-44 beside A-044."""
     parts = [of_every_ballot([pile.numbers])[0] for pile in piles]
     apart = each_from_one and sum(map(_is_from_one, parts)) != 1
-    for group in numberings(parts) if apart else [[*range(len(piles))]]:
+    groups = numberings(parts) if apart else [[*range(len(piles))]]
+    yield from _picked(piles, parts, groups) if 1 < len(groups) <= TEAMS else ()
+    for group in groups:
         own = [piles[at] for at in group]
         yield from (each_from_one and [*_in_two_piles(own)]) or [*_in_heaps(own)] or _with_noughts(own)
 
@@ -35,6 +38,24 @@ def _is_from_one(numbers: Numbers) -> bool:
     if not numbers.has("1"):
         return False
     return int(stops.max(initial=0)) <= _PICKED * numbers.size + 1 or int(stops.min()) > max(_A_RUN, numbers.size // 2)
+
+
+def _picked(piles: Sequence[Pile], parts: Sequence[Numbers], groups: Sequence[Sequence[int]]) -> Iterator[Problem]:
+    """Warn of a few ballots with numbers that every numbering which reaches so far has used already. Ballots that were
+    laid aside and typed later have left their gaps; these were typed again."""
+    whole = [Numbers.together([parts[at] for at in group]) for group in groups]
+    for (at, *more), own in zip(groups, whole, strict=True):
+        if more or own.texts or not 0 < own.size <= _A_RUN or _is_from_one(own):
+            continue
+        numbers = [number for run in zip(*own.runs, strict=True) for number in range(*run)]
+        others = [one for one in whole if one is not own and _is_from_one(one) and not one.texts]
+        reach = [(one, str(number)) for number in numbers for one in others if number <= one.runs[1].max()]
+        if len({number for _, number in reach}) == own.size and all(one.has(number) for one, number in reach):
+            found = say(
+                "这里只有票号{numbers}，别的摞里这些票号也都有，都已计入", numbers=in_short([*map(str, numbers)])
+            )
+            remedy = say("是又录了一遍的，在原来那几行上改，不计这一份；是另一些票的，不用改")
+            yield warning("T355", piles[at].name, found, remedy)
 
 
 def _in_two_piles(piles: Sequence[Pile]) -> Iterator[Problem]:

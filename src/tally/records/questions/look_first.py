@@ -20,6 +20,7 @@ from tally.domain.message import Message, say
 from tally.domain.pile_name import pile_called
 from tally.domain.problem import Problem
 from tally.records.questions.at_stake import decided_by, is_told, votes_of, within_reach
+from tally.records.questions.empty_in_a_row import empty_in_a_row
 from tally.records.questions.like_piles import equal_piles, false_starts, nearly_equal_piles
 from tally.records.questions.losing_leaders import losing_leaders
 from tally.records.questions.miscopied_lines import perhaps_miscopied
@@ -195,8 +196,12 @@ def _some(
         return every
     names = names or _concerned(result, kinds)
     people = {*names, *(at for at, who in enumerate(result.contest.candidates) if who.name in names)}
-    runs = _in_runs(withholding(result, _KINDS))
-    ranks = {one: (one not in runs, people.isdisjoint(one.might), -_oddness(one, result.contest)) for one in ballots}
+    runs = {(one.pile, one.number) for one in _in_runs(withholding(result, _KINDS))}
+    runs |= {(pile.name, number) for pile in result.piles for number in empty_in_a_row(pile)}
+    ranks = {
+        one: ((one.pile, one.number) not in runs, people.isdisjoint(one.might), -_oddness(one, result.contest))
+        for one in ballots
+    }
     first = sorted(ballots, key=ranks.__getitem__)[:most]
     count = len({(one.pile, one.number) for one in ballots})
     return say("{numbers}等{count}张（--verbose 列全）", numbers=(*_numbers(result, first),), count=count)

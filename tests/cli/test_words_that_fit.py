@@ -71,3 +71,29 @@ def test_two_entries_with_rulings_of_their_own(theirs: tuple[Any, ...], said: st
         a_workbook(a_folder(tmp_path) / file, {"党委委员": rows, "裁定": ruled})
     err = tally("count", "甲.xlsx", "--second", "乙.xlsx", cwd=tmp_path).err
     assert ("T511" in err, said in err) == (bool(said), True), err
+
+
+@pytest.mark.parametrize("corner", ["姓名\n序号", "序号\\候选人"])
+def test_a_corner_with_a_line_through_it_over_running_numbers(corner: str, tmp_path: Path) -> None:
+    rows = [[*row] for row in ballot_rows(TEN, (corner, *NAMES))]
+    assert [one["approve"] for one in counted(tmp_path, rows).json["contests"][0]["candidates"]] == [9, 10, 7, 3]
+
+
+def test_a_heading_of_two_lines_is_quoted_in_one(tmp_path: Path) -> None:
+    rows = [[*row] for row in ballot_rows(TEN, ("票号", *NAMES, "盖章\n与否"))]
+    assert the("T331", counted(tmp_path, rows))["found"].startswith("“盖章 与否”")
+
+
+@pytest.mark.parametrize(("last", "codes"), [((4, 6, "/"), set()), ((4, 5, "/"), {"T374"}), (("/", 10, "/"), {"T372"})])
+def test_cells_of_a_tally_sheet_that_are_ruled_off(last: tuple[Any, ...], codes: set[str], tmp_path: Path) -> None:
+    figures = zip(NAMES, [(9, 1, "/"), (10, "—", "—"), (7, 2, 1), last], strict=True)
+    rows: list[list[Any]] = [["领回", 10], ["有效", 10], ["无效", 0], ["姓名", "赞成", "不赞成", "弃权"]]
+    run = counted(tmp_path, [*rows, *([name, *own] for name, own in figures)])
+    assert {one["code"] for one in run.json["problems"] if one["severity"] == "error"} == codes
+
+
+def test_a_trial_of_two_entries_names_no_election_file(tmp_path: Path) -> None:
+    for file, ballots in (("甲.xlsx", TEN), ("乙.xlsx", ["○○×○", *TEN[1:]])):
+        a_workbook(tmp_path / file, {"党委委员": ballot_rows(ballots)})
+    err = tally("count", "甲.xlsx", "--second", "乙.xlsx", "--seats", 3, cwd=tmp_path).err
+    assert ("T614  甲.xlsx" in err, "election.toml" in err) == (True, False), err

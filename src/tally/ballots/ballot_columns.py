@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable, Hashable, Iterable, Mapping
 from functools import lru_cache
 
+from tally.ballots.heading_words import in_a_corner
 from tally.domain.ballot import VoidReason
 from tally.domain.frozen import frozen
 from tally.domain.legend import fold
@@ -40,14 +41,7 @@ SURE_TIMES = frozenset(
     | {"重复次数", "几张", "copies"}
 )
 _OF_NUMBERS = ("票號", "选票号", "选票号码", "选票编号", "选票序号", "编号")
-# A cell with a line through it heads both the rows and the columns.
-_IN_A_CORNER = [
-    line.join(pair)
-    for who in ("候选人", "姓名")
-    for number in ("票号", "选票编号", "选票", "编号")
-    for pair in ((who, number), (number, who))
-    for line in ("", "\\", "/")
-]
+_IN_A_CORNER = in_a_corner("票号", "选票编号", "选票", "编号")
 OF_VALIDITY = regex("[有无]效|废|状态")
 _SO_MANY = regex(r"([0-9０-９]{1,8})\s*[张份]?")
 

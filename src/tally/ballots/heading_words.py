@@ -7,12 +7,21 @@ from functools import lru_cache
 from tally.domain.regex import regex
 from tally.names.normalise import normalise
 
+
+def in_a_corner(*numbers: str) -> list[str]:
+    """Return the texts of a cell with a line through it (斜线表头), which heads both the people and such numbers."""
+    pairs = (pair for who in ("候选人", "姓名") for number in numbers for pair in ((who, number), (number, who)))
+    return [line.join(pair) for pair in pairs for line in ("", "\\", "/")]
+
+
 HEADER_WITHIN = 50
 SIGNED = regex(r"\s*(总?[监计唱记]票[人员]|录入[人员]?|复核人?)\s*[:：]")
 WRITE_IN, SIGN = "另选他人", "符号"  # 另选他人1, 另选他人1符号
 COVER = "封面"  # the first sheet of an entry workbook: the figures of the count, and who typed
 # The 票号 where there is no other, else never read.
-COUNTING = frozenset({"序号", "id", "no", "no.", "选票", "票型", "票序", "票次", "顺序号", "流水号"})
+COUNTING = frozenset(
+    {"序号", "id", "no", "no.", "选票", "票型", "票序", "票次", "顺序号", "流水号", *in_a_corner("序号")}
+)
 NEVER_READ = frozenset({"行", "已选", "提示"})
 HINTS = ("缺票号", "票号重复", "超选", "空白票请在备注写明")  # what the entry workbook works out under 提示
 FILE_OF_ORIGIN = ("source.name", "源.名称", "来源文件", "文件名", "文件名称")  # added by programs that join files

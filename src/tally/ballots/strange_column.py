@@ -20,7 +20,7 @@ _WIDE = 200  # columns; in wider sheets rows are not counted out for each
 
 def strange_column(grid: Grid, row: int, column: int, contest: Contest) -> Problem:
     """Refuse the column under a heading in `row` (T331)."""
-    heading = grid.text(row, column).strip()
+    heading = " ".join(grid.text(row, column).strip().splitlines())
     found = say("“{heading}”不是{office}的候选人，也不是规定的列", heading=heading, office=contest.office)
     return error("T331", grid.place(row, column), found, _remedy(grid, row, column))
 

@@ -159,7 +159,9 @@ def _not_as_collected(election: Election, given: Sequence[str] | None) -> Iterat
 
 
 def _of_the_office(problem: Problem, file: str) -> Problem:
-    """Name the sheet's name where a problem names the setting that a trial takes from it."""
+    """Name the sheet's name, or the `file`, where a problem names a setting that a trial takes from these."""
+    if problem.code == "T614":
+        return replace(problem, place=file)
     if not problem.place.endswith(" › office"):
         return problem
     return replace(problem, place=file, remedy=say("工作表以所选职务命名，如“党委委员”"))

@@ -118,8 +118,11 @@ def figures_of(
 
 
 def as_read(grid: Grid, block: Block, kind: str, cell: str) -> str:
-    """Return a cell of figures in digits where it can be. On a form for strokes none is no vote; I2 tests that."""
+    """Return a cell of figures in digits where it can be. On a form for strokes none is no vote, and a cell that is
+    ruled off is none either, but for the approvals; I2 tests that."""
     text = cell.strip().removesuffix("票")
+    if kind != "approve" and text and text in NOTHING:
+        return "0"
     strokes = are_strokes(text) and (text or kind != "approve") and block.in_strokes(grid)
     return str(figure_in(text)) if strokes else text
 

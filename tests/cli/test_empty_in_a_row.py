@@ -34,7 +34,7 @@ def test_which_ballots(column: str, numbers: range, found: set[str]) -> None:
 def test_they_are_among_the_handful(tmp_path: Path) -> None:
     ballots = Random(5).sample(["○○○×"] * 43 + ["○○×○"] * 41, 84)
     for at in range(2, 74, 6):
-        ballots.insert(at, "○_○×" if at % 12 == 2 else "_○×○")
-    ballots[85:85] = ["○○×_", "○×○_", "○○×_"]
+        ballots.insert(at, "○○_×" if at % 12 == 2 else "○○×_")
+    ballots[85:85] = ["○○×_"] * 3
     out = tally("count", a_whole_folder(tmp_path, ballots) / "ballots.xlsx").out
-    assert "86—88等" in out or "86、88等" in out, out
+    assert "86—88等15张" in out, out

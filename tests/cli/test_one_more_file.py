@@ -44,6 +44,7 @@ def saved_later(file: Path, seconds: int = 60) -> None:
         (range(1, 31), range(11, 22), False),  # a team that has lost its first rows, which is said so
         ([*range(1, 13), *range(14, 19), *range(20, 33)], (13, 19), False),  # laid aside, and typed later
         (range(1, 31), (31, 32), False),
+        (range(1, 3), (3,), False),  # the last one of a small box
         (range(1, 31), (1, 2), False),
     ],
 )
@@ -59,13 +60,35 @@ def test_a_few_numbers_that_every_team_has_used(
 
 @pytest.mark.parametrize(
     ("ballots", "begun", "asked"),
-    [(CLOSE, CLOSE[:3], True), (CLOSE, [*CLOSE[:2], "××○○"], False), (CLEAR, CLEAR[:3], False)],
+    [
+        (CLOSE, CLOSE[:3], True),
+        (CLOSE, [*CLOSE[:2], "××○○"], False),
+        (CLEAR, CLEAR[:3], False),
+        (CLOSE[:9], CLOSE[:3], True),
+        (CLOSE[:8], CLOSE[:3], False),  # two small boxes
+    ],
 )
 def test_a_file_that_was_begun_and_given_up(ballots: list[str], begun: list[str], asked: bool, tmp_path: Path) -> None:
     typed(tmp_path / "票.xlsx", ballots)
     typed(tmp_path / "工作簿1.xlsx", begun)
     run = trial(tmp_path, "票.xlsx", "工作簿1.xlsx")
     assert ("3张票与 票.xlsx › 党委委员 开头的依次相同" in run.out) == asked, run.out + run.err
+
+
+def test_in_a_folder_the_number_from_the_box_tells(tmp_path: Path) -> None:
+    a_folder(tmp_path, present=63, contest="collected = 63", extra='[input]\nnumbering = "per-file"\n')
+    typed(tmp_path / "票.xlsx", CLOSE)
+    typed(tmp_path / "流动票箱.xlsx", CLOSE[:3])
+    run = tally("count", "票.xlsx", "流动票箱.xlsx", cwd=tmp_path)
+    assert (run.status, "开头的依次相同" in run.out) == (0, False), run.err
+
+
+def test_in_a_folder_a_sheet_may_be_called_after_the_ballots_issued(tmp_path: Path) -> None:
+    typed(
+        a_folder(tmp_path, present=64, contest="issued = 64\ncollected = 60") / "票.xlsx", CLEAR, sheet="党委委员64张"
+    )
+    run = tally("count", "票.xlsx", cwd=tmp_path)
+    assert (run.status, "T857" in run.err) == (0, False), run.err
 
 
 @pytest.mark.parametrize(
@@ -123,6 +146,24 @@ def test_more_people_signed_in(sheet: str, columns: dict[str, int], asked: bool,
     assert ("T857" in trial(tmp_path, "票.xlsx").err) == asked
 
 
+def test_who_was_absent_from_one_sitting_makes_no_vote_void(tmp_path: Path) -> None:
+    people = [(at, f"代表{at}", "√" if at <= 56 else "请假") for at in range(1, 63)]
+    for heading, asked in (("签到", True), ("上午", False)):
+        a_workbook(
+            tmp_path / "票.xlsx", {"党委委员": ballot_rows(CLEAR), "签到表": [("序号", "姓名", heading), *people]}
+        )
+        assert ("选举可能无效" in trial(tmp_path, "票.xlsx").err) == asked
+
+
+@pytest.mark.parametrize(("afternoon", "asked"), [(60, False), (57, True)])
+def test_the_fullest_sitting_in_the_roster_tells(afternoon: int, asked: bool, tmp_path: Path) -> None:
+    people = [(f"代表{at}", "√" * (at <= 55), "√" * (at <= afternoon)) for at in range(1, 61)]
+    sheets = {"班子": [("姓名",)], "签到表": [("姓名", "上午", "下午"), *people]}
+    a_workbook(a_whole_folder(tmp_path, CLEAR) / "roster.xlsx", sheets)
+    err = tally("count", "ballots.xlsx", cwd=tmp_path).err
+    assert ("实到至多" in err, "实到至多57名" in err) == (asked, asked), err
+
+
 @pytest.mark.parametrize(
     ("copy", "file", "seconds", "asked"),
     [
@@ -149,7 +190,7 @@ def test_the_original_is_tried_again_after_init(changed: str, asked: bool, tmp_p
     assert tally("init", "选举", "--from", "ballots.xlsx", "--seats", 3, cwd=tmp_path).status == 0
     if changed:
         typed(tmp_path / changed, CLEAR)
-    saved_later(tmp_path / (changed or "选举/ballots.xlsx"))
+    saved_later(tmp_path / "选举/ballots.xlsx")
     assert ("tally count 选举/ballots.xlsx" in trial(tmp_path, "ballots.xlsx").err) == asked
 
 

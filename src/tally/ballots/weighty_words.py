@@ -54,8 +54,8 @@ def bears_on_the_count(name: str) -> bool:
 def weight(text: str) -> int:
     """Return `UNDOES` for words that take something back, 1 for those that count ballots or people, else nought.
 
-    >>> [weight(text) for text in ("两列录反了", "另有4名代表", "无错录、漏录")]
-    [2, 1, 0]
+    >>> [weight(text) for text in ("两列录反了", "七八两格反了", "另有4名代表", "无错录、漏录")]
+    [2, 2, 1, 0]
     """
     undone = _UNDOES.search(_NOTHING_AMISS.sub("", text[:_LONGEST]))
     return UNDOES if undone else int(bool(_COUNTS.search(text[:_LONGEST])))

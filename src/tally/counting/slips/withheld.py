@@ -45,22 +45,28 @@ def full_ballots(batch: Batch, contest: Contest) -> int | None:
     return int(np.count_nonzero(chosen >= contest.seats))
 
 
-def withheld(batch: Batch, contest: Contest, method: Method, rulings: Collection[Ruling]) -> Iterator[Withheld]:
-    """Yield the ballots of a pile, its `rulings` applied, that give nothing to somebody for some reason `Why`."""
+def withheld(
+    batch: Batch, contest: Contest, method: Method, rulings: Collection[Ruling], hall: int = 0
+) -> Iterator[Withheld]:
+    """Yield the ballots of a pile, its `rulings` applied, that give nothing to somebody for some reason `Why`.
+
+    Whether odd ballots are few is told by the ballots of the whole `hall`: by its own, the smallest pile and the worst
+    would be the ones of which nothing is said.
+    """
     if batch.ballots > _MOST:
         return
-    pile = Choices.of(batch, contest, method)
+    pile, hall = Choices.of(batch, contest, method), max(hall, batch.ballots)
     found = [
         *_called_void(pile, rulings),
-        *_oddly_marked(pile, method),
+        *_oddly_marked(pile, method, hall),
         *_in_runs(pile),
         *_passed_over(pile),
-        *_with_a_gap(pile),
+        *_with_a_gap(pile, hall),
         *_closed_by_rulings(pile, rulings),
         *_written_in(pile),
     ]
     explained = {ballot for why, ballot, _ in found if why not in (Why.APART, Why.SHORT, Why.PRINTED, Why.DOUBLED)}
-    for why, ballot, people in (*found, *_otherwise_filled(pile, explained), *_moved_back(pile)):
+    for why, ballot, people in (*found, *_otherwise_filled(pile, explained, hall), *_moved_back(pile)):
         if people or why is not Why.PERHAPS:
             yield Withheld(why, (batch.numbers and batch.numbers[ballot]) or str(ballot + 1), tuple(people))
 
@@ -89,13 +95,13 @@ def _is_void_with_its_heap(batch: Batch, ballot: int) -> bool:
     return any(batch.void[at] and int(batch.nth[at]) - int(nth) == at - ballot for at in beside)
 
 
-def _oddly_marked(pile: Choices, method: Method) -> _Found:
+def _oddly_marked(pile: Choices, method: Method, hall: int) -> _Found:
     batch = pile.batch
     for ballot in np.flatnonzero(~(batch.marks == int(Mark.APPROVE)).any(axis=0)).tolist():
         empty = pile.having(ballot, Mark.ABSTAIN)
         if 0 < len(pile.having(ballot, Mark.OPPOSE)) <= len(empty) and pile.counts(ballot, len(empty)):
             yield Why.UNTYPED, ballot, empty
-    for why, at, mark in _one_off(batch, pile.contest.seats):
+    for why, at, mark in _one_off(batch, pile.contest.seats, hall):
         yield why, at, pile.passed_over(at) if why is Why.UNDERVOTED else pile.having(at, mark)
     more = int(pile.contest.seats > 1)  # for one seat, the ○ would take the place of the empty cell
     yield from ((Why.CIRCLED, ballot, [who]) for ballot, who in _circled(batch, method) if pile.counts(ballot, more))
@@ -148,19 +154,19 @@ def _moved_back(pile: Choices) -> _Found:
         yield from ((Why.KEY_MISSED, ballot, gained), (Why.ONLY_SO, ballot, lost))
 
 
-def _with_a_gap(pile: Choices) -> _Found:
+def _with_a_gap(pile: Choices, hall: int) -> _Found:
     batch, people = pile.batch, pile.contest.candidates
     odd = np.flatnonzero((batch.marks == int(Mark.ABSTAIN)).sum(axis=0) == 1).tolist() if len(people) > 2 else []
     columns = sorted(range(len(people)), key=lambda who: batch.columns.get(people[who].key, who))
     told = {ballot for ballot, _ in batch.skipped}
-    for ballot in odd if len(odd) <= min(batch.ballots // 3, LOOKED_UP) else ():
+    for ballot in odd if len(odd) <= min(hall // 3, LOOKED_UP) else ():
         if pile.counts(ballot) and ballot not in told:
             empty = pile.having(ballot, Mark.ABSTAIN)
             slid = pile.having(ballot, Mark.OPPOSE) if empty[0] in (columns[0], columns[-1]) else []
             yield Why.GAP, ballot, [*(empty if pile.room(ballot) else ()), *slid]
 
 
-def _otherwise_filled(pile: Choices, explained: Collection[int]) -> _Found:
+def _otherwise_filled(pile: Choices, explained: Collection[int], hall: int) -> _Found:
     """Yield the other ballots that choose too few, as whatever a typist drops from a row leaves it, or too many, as a
     row does that was filled in beforehand. Blank ones are as they seem, and doubtful ones go to the scrutineers."""
     batch, seats = pile.batch, pile.contest.seats
@@ -174,7 +180,7 @@ def _otherwise_filled(pile: Choices, explained: Collection[int]) -> _Found:
     ):
         # Where many leave a seat or two unused, those that leave most of them still stand out.
         kinds = (np.flatnonzero(some & plain).tolist() for some in (odd, odd & (2 * chosen < seats)))
-        for ballot in next((some for some in kinds if len(some) <= min(batch.ballots // 4, LOOKED_UP)), ()):
+        for ballot in next((some for some in kinds if len(some) <= min(hall // 4, LOOKED_UP)), ()):
             yield why, ballot, people(ballot)
 
 
@@ -215,7 +221,7 @@ def _written_in(pile: Choices) -> _Found:
             yield Why.ONE_TOO_MANY if bare else Why.BUT_FOR_A_CROSS, ballot, pile.chosen(ballot)
 
 
-def _one_off(batch: Batch, seats: int) -> Iterator[tuple[Why, int, Mark]]:
+def _one_off(batch: Batch, seats: int, hall: int) -> Iterator[tuple[Why, int, Mark]]:
     """Yield the ballots without a write-in that have one ○ or one × too many, or both the other way round, where
     such are few; each with the mark of those who might gain."""
     chosen, opposed = ((batch.marks == int(mark)).sum(axis=0) for mark in (Mark.APPROVE, Mark.OPPOSE))
@@ -230,7 +236,7 @@ def _one_off(batch: Batch, seats: int) -> Iterator[tuple[Why, int, Mark]]:
         (Why.CONTRARY, contrary, Mark.OPPOSE),
     ):
         ballots = np.flatnonzero(odd & plain).tolist()
-        yield from ((why, at, mark) for at in ballots if len(ballots) <= min(batch.ballots // 3, LOOKED_UP))
+        yield from ((why, at, mark) for at in ballots if len(ballots) <= min(hall // 3, LOOKED_UP))
 
 
 def _circled(batch: Batch, method: Method) -> list[list[int]]:

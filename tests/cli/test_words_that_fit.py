@@ -97,3 +97,19 @@ def test_a_trial_of_two_entries_names_no_election_file(tmp_path: Path) -> None:
         a_workbook(tmp_path / file, {"党委委员": ballot_rows(ballots)})
     err = tally("count", "甲.xlsx", "--second", "乙.xlsx", "--seats", 3, cwd=tmp_path).err
     assert ("T614  甲.xlsx" in err, "election.toml" in err) == (True, False), err
+
+
+@pytest.mark.parametrize(
+    ("foot", "codes"),
+    [
+        ([["说明：1.赞成的画○。"], ["2.本表一式两份，一份存档。"], ["3、唱票、记票各一人。"]], set()),
+        ([["说明：1.赞成的画○。"], ["2.得票过半数的候选人多于应选名额时，以得票多的当选。"]], set()),
+        ([["说明：1.赞成的画○。"], ["2.流动票箱的选票另表统计。"]], {"T885"}),
+        ([["3、唱票、记票各一人。"]], {"T343"}),
+        ([["总票数", 10]], set()),
+        ([["总票数", 12]], {"T857"}),
+    ],
+)
+def test_the_usual_lines_below_the_ballots(foot: list[list[Any]], codes: set[str], tmp_path: Path) -> None:
+    run = counted(tmp_path, [*map(list, ballot_rows(TEN)), [], *foot])
+    assert {one["code"] for one in run.json["problems"] if one["severity"] != "info"} == codes

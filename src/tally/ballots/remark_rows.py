@@ -12,6 +12,8 @@ from tally.sheets.annotations import NO_MORE, is_day, is_foot_line, is_remark
 from tally.sheets.grid import Grid
 
 _MOST_SIGNING = 6  # rows: a label, and those who sign under it
+_MOST_POINTS = 12  # rows of a note
+_A_NOTE, _A_POINT = regex("(填表)?说明|[备附]?注"), regex(r"[(（]?\d{1,2}[.．、)）]\s*[\u4e00-\u9fff].{4}")
 _SENTENCE = regex(r"(?=.*[，,。；;：:！!])(?=.*[\u4e00-\u9fff\d]{8})")  # no list of names: none is that long
 _OF_THE_COUNT = regex(
     r"(无效|废|弃权|空白)票[:：]|当选人?\S*[:：]|半数[为是]|一半|核对无误|^另选他人[:：].{2,4}\d+票|剩余.*剪角|(工作|指导)组|主席团"
@@ -27,7 +29,7 @@ def is_remark_row(grid: Grid, row: int, marks: Collection[int]) -> bool:
     texts = [text for text in grid.row_texts(row) if text.strip()]
     if ("月" in texts and is_day("".join(texts))) or (len(texts) > 2 and NO_MORE.fullmatch("".join(texts))):
         return True  # written across the cells
-    if len(texts) == 1 and is_foot_line(texts[0]):
+    if len(texts) == 1 and (is_foot_line(texts[0]) or _goes_on_a_note(grid, row)):
         return True
     texts = [text for text in texts if text.strip() != "张"] if texts[2:3] == ["张"] else texts
     if texts and not len(texts) % 2 and all(map(is_labelled, texts[::2], texts[1::2])):
@@ -39,6 +41,15 @@ def is_remark_row(grid: Grid, row: int, marks: Collection[int]) -> bool:
     if any((text := grid.text(row, column).strip()) and not is_note(text) for column in marks):
         return False
     return any(map(is_note, texts)) and all(is_note(text) or not _is_short(text) for text in texts)
+
+
+def _goes_on_a_note(grid: Grid, row: int) -> bool:
+    """Whether a row is one more numbered point under 说明：1.…, whatever its words."""
+    for above in range(row, max(row - _MOST_POINTS, -1), -1):
+        text, *more = [*filter(None, map(str.strip, grid.row_texts(above)))] or [""]
+        if more or not _A_POINT.match(text):
+            return above < row and not more and _A_NOTE.match(text) is not None
+    return False
 
 
 def is_signed_below(grid: Grid, row: int, number: int | None) -> bool:

@@ -9,6 +9,7 @@ from pathlib import Path
 from random import Random
 
 import pytest
+from docx import Document
 
 from building import NAMES, a_folder, a_whole_folder, a_workbook, ballot_rows
 from running import Run, tally
@@ -199,4 +200,50 @@ def test_the_original_is_tried_again_after_init(changed: str, asked: bool, tmp_p
 )
 def test_the_margin_beside_a_method_with_other_seats(name: str, seats: int, asked: bool, tmp_path: Path) -> None:
     (a_folder(tmp_path) / f"{name}.txt").write_text(f"第三条 党委委员应选{seats}名。", encoding="utf-8")
+    assert ("T878" in tally("verify-margin", cwd=tmp_path).err) == asked
+
+
+@pytest.mark.parametrize(("name", "asked"), [("ballots(改)", True), ("ballots-最终版", True), ("ballots(1)", False)])
+def test_called_corrected_and_copied_earlier(name: str, asked: bool, tmp_path: Path) -> None:
+    folder = a_whole_folder(tmp_path / "柳溪镇", CLOSE)
+    typed(tmp_path / f"{name}.xlsx", [FOURTH if one == THIRD else one for one in CLOSE])
+    saved_later(tmp_path / f"{name}.xlsx", -60)
+    assert (f"T873  ../{name}.xlsx" in tally("count", "ballots.xlsx", cwd=folder).err) == asked
+
+
+@pytest.mark.parametrize(("seconds", "asked"), [(-30, True), (60, False)])
+def test_counted_in_a_copy_of_the_folder(seconds: int, asked: bool, tmp_path: Path) -> None:
+    other = a_whole_folder(tmp_path / "柳溪镇(1)", [FOURTH if one == THIRD else one for one in CLOSE])
+    folder = a_whole_folder(tmp_path / "柳溪镇", CLOSE)
+    for file in other.iterdir():
+        saved_later(file, -60)
+    for file in folder.iterdir():
+        saved_later(file, seconds)
+    assert tally("count", "ballots.xlsx", cwd=other).status != 1
+    assert ("当选人不同：丁四、丙三" in tally("count", "ballots.xlsx", cwd=folder).err) == asked
+
+
+@pytest.mark.parametrize(
+    ("name", "printed", "asked"),
+    [("党委委员选票", 7, True), ("党委委员选票", 8, False), ("上届党委委员选票", 7, False)],
+)
+def test_the_margin_beside_a_ballot_paper_in_word(name: str, printed: int, asked: bool, tmp_path: Path) -> None:
+    a_folder(tmp_path, names=(names := (*NAMES, "戊五", "己六", "庚七", "辛八")), seats=6)
+    paper = Document()
+    paper.add_paragraph(" ".join(names[:printed]))
+    paper.save(str(tmp_path / f"{name}.docx"))
+    assert ("差额就不够了" in tally("verify-margin", cwd=tmp_path).err) == asked
+
+
+def test_a_ballot_paper_in_word_is_no_hand_count(tmp_path: Path) -> None:
+    for name, asked in (("党委委员选票", False), ("计票记录", True)):
+        paper = Document()
+        paper.add_paragraph(" ".join(NAMES))
+        paper.save(str(a_whole_folder(tmp_path / name, CLEAR) / f"{name}.docx"))
+        assert ("T889" in tally("count", "ballots.xlsx", cwd=tmp_path / name).err) == asked
+
+
+@pytest.mark.parametrize(("seats", "asked"), [(4, True), (3, False)])
+def test_the_margin_beside_an_entry_titled_with_other_seats(seats: int, asked: bool, tmp_path: Path) -> None:
+    a_workbook(a_folder(tmp_path) / "ballots.xlsx", {"党委委员": [[f"选票录入表（应选{seats}名）"], HEAD]})
     assert ("T878" in tally("verify-margin", cwd=tmp_path).err) == asked

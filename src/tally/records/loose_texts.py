@@ -27,6 +27,7 @@ from tally.sheets.paths import SheetPath
 
 _MOST_BYTES, _MOST_LETTERS = 1 << 24, 1 << 18
 _MOST_LINES = 100
+A_BALLOT_PAPER = regex(r"(?!.*(预选|旧|上届|再次|另行))(\w*委员?(选举)?)?(正式)?(选票|票样)(样式|定稿)?")  # its name
 _OTHER_PAPERS = regex(
     "[议日流]程|名[册单]|签到|主持|办法|须知|座[位次]|简[历介]|分工|讲话|致辞|[开闭]幕|新闻|简报|请示|批复|通知|工作报告|票样|样[票张]"
 )
@@ -56,7 +57,8 @@ def concerns_the_count(path: Path, election: Election) -> bool:
     names = _any_candidate(election)
     if _EARLIER.search(path.stem) and election.stage is Stage.FORMAL:
         return False
-    named = rf"({names})\D{{0,8}}\d+票|{_gone(names)}" if is_a_usual_paper(path) else names
+    printed = path.suffix.lower() != ".txt" and A_BALLOT_PAPER.fullmatch(path.stem)
+    named = rf"({names})\D{{0,8}}\d+票|{_gone(names)}" if is_a_usual_paper(path) or printed else names
     if not (names and re.search(named, text)):
         lines = [line for line in text.splitlines() if "票" in line]
         return any(

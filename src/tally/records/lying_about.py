@@ -26,6 +26,7 @@ from tally.records.store import ENTRIES, FILE
 from tally.records.vote_chain import OUT, seen_from
 
 TEXTS = frozenset({".txt", ".md", ".docx", ".doc", ".wps", ".odt"})
+CORRECTED = regex("(?<![未待])(更正|改正|修[改订]|最[终新]|定稿|改[好后过]|改[)）]?$)(?!以?前)")  # in a name
 _WRITTEN = ("ballots.csv", "ballots-shuffled.csv", "proof.xlsx", "audit-sample.xlsx", "season.xlsx")
 _OF_THE_PROGRAM = ("README.md", *(f"{OUT}/{name}" for name in _WRITTEN))
 _AN_ENDING, _ANOTHER_KIND = regex(r"(?i)xlsx|[.。](xls|csv|ods)"), regex(r"\.[A-Za-z]\w{1,4}")
@@ -132,7 +133,7 @@ def _within(room: Path, *, folders: bool = False) -> list[Path]:
 def saved_above(folder: Path, files: Iterable[str]) -> set[Path]:
     """Return the workbooks right outside an election's folder that are newer than one of its `files`, where one of
     that name lies there: the folder was made from it, and people save what they have open under any name.
-    Else only its versions, such as ballots(1).xlsx."""
+    Else only its versions, such as ballots(1).xlsx; one that is called corrected, whatever time its copy has."""
     found = set[Path]()
     for file in files:
         with suppress(OSError):
@@ -142,4 +143,7 @@ def saved_above(folder: Path, files: Iterable[str]) -> set[Path]:
                 alike = [path for path in beside if path.name[0] not in "~."]
                 alike = alike if above.is_file() else [path for path in alike if called(path.name) == called(file)]
                 found.update(path for path in alike if path.stat().st_mtime > (folder / file).stat().st_mtime)
+                found.update(
+                    path for path in alike if called(path.name) == called(file) and CORRECTED.search(path.stem)
+                )
     return found

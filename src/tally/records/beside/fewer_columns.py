@@ -7,10 +7,13 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import suppress
+from itertools import takewhile
 
+from tally.ballots.notes.other_seats import against_its_seats
 from tally.domain.election import Contest, Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, place, warning
+from tally.folder.seats_said import to_elect
 from tally.names.normalise import name_key
 from tally.rules.book import RuleBook
 from tally.rules.candidate_surplus import contest_surplus, still_standing
@@ -24,7 +27,8 @@ _NUMBERS = frozenset({"票号", "序号", "编号"})
 
 
 def fewer_columns(election: Election, book: RuleBook) -> Iterator[Problem]:
-    """Warn where the headings of ballots.xlsx lack so many candidates that a margin which holds would not (T894)."""
+    """Warn where the headings of ballots.xlsx lack so many candidates that a margin which holds would not (T894),
+    and where a title above them has other seats (T878)."""
     with suppress(Problems, OSError):
         if (path := election.folder / _FILE).stat().st_size <= _SMALL:
             workbook = open_workbook(path, _FILE)
@@ -39,6 +43,13 @@ def fewer_columns(election: Election, book: RuleBook) -> Iterator[Problem]:
                         )
                         remedy = say("对照一张选票：没有这个人的，改正候选人名单，再核对差额；有的，在录入表里添上一列")
                         yield warning("T894", place(_FILE, table.sheet), found, remedy, margin.rule)
+                    elif table.sheet == contest.office:
+                        yield from _other_seats(table, contest)
+
+
+def _other_seats(table: Table, contest: Contest) -> Iterator[Problem]:
+    above = takewhile(_NUMBERS.isdisjoint, table.rows[:_ROWS])
+    return against_its_seats(to_elect(text for row in above for text in row), place(_FILE, table.sheet), contest)
 
 
 def _lacking(table: Table, contest: Contest) -> tuple[str, ...]:

@@ -21,6 +21,9 @@ from tally.domain.problem import Problem, Problems, warning
 from tally.folder.election import FILE
 from tally.folder.roster import ROSTER
 from tally.records import journal
+from tally.records.beside.other_results import elects_others
+from tally.records.store import FILE as RECORD
+from tally.records.store import parse_record
 from tally.records.vote_chain import OUT
 
 _FOLDERS = 16  # a trial may be run on somebody's desktop
@@ -54,14 +57,25 @@ def other_folders(election: Election, record: Mapping[str, Any], places: Iterabl
 
 
 def copies_beside(election: Election, record: Mapping[str, Any]) -> Iterator[Problem]:
-    """Warn of what was changed later in a copy of the folder that lies next to it: 柳溪镇 - 副本 (T873)."""
+    """Warn of what was changed later in a copy of the folder that lies next to it, 柳溪镇 - 副本, or else of a later
+    count there that elects others (T873)."""
     names = dict.fromkeys((*(file["path"] for file in record["inputs"] if file["path"][:3] != "../"), RULINGS, ROSTER))
     with suppress(OSError):
         own = election.folder.resolve()
         for home in sorted(path for path in own.parent.iterdir() if _is_a_copy(path.name, own)):
-            for name in (name for name in names if _is_later(home / name, own / name)):
-                found = say("旁边这份选举目录里的是后来保存的，与所计的不同，没有读入")
-                yield warning("T873", f"../{home.name}/{name}", found, _WHICH)
+            found = say("旁边这份选举目录里的是后来保存的，与所计的不同，没有读入")
+            later = (name for name in names if _is_later(home / name, own / name))
+            said = [warning("T873", f"../{home.name}/{name}", found, _WHICH) for name in later]
+            yield from said or _counted_later(home, [own / name for name in names], record)
+
+
+def _counted_later(home: Path, inputs: Iterable[Path], record: Mapping[str, Any]) -> Iterator[Problem]:
+    """Copying from a memory stick gives all files the same time; a count that was made there has its own."""
+    with suppress(Problems, OSError):
+        if all(_is_later(home / OUT / RECORD, file) for file in inputs):
+            other = parse_record(home / OUT / RECORD)[0]
+            if other["election"] == record["election"]:
+                yield from elects_others(record, other, f"../{home.name}")
 
 
 def _is_a_copy(name: str, own: Path) -> bool:

@@ -32,8 +32,9 @@ from tally.records.beside.other_results import elects_others
 from tally.records.beside.parts import Part, contradicts, is_a_version, is_among
 from tally.records.beside.parts_together import against_the_parts
 from tally.records.beside.recorded_count import MOST_FILES, OTHERS, REMEDY, UNREAD, RecordedCount, is_whole, total_of
-from tally.records.beside.workbooks import CORRECTED, HAND_COUNT, LATER, too_wide, workbooks_beside
+from tally.records.beside.workbooks import HAND_COUNT, LATER, too_wide, workbooks_beside
 from tally.records.count_election import count_election
+from tally.records.lying_about import CORRECTED
 from tally.records.store import ENTRIES, as_typed
 from tally.records.typed_since import written
 from tally.records.vote_chain import seen_from

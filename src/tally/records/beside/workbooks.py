@@ -16,7 +16,7 @@ from tally.folder.election import FILE as ELECTION
 from tally.folder.roster import ROSTER
 from tally.records import journal
 from tally.records.beside.other_results import latest_first
-from tally.records.lying_about import filled_in, put_by_people, rooms, saved_above
+from tally.records.lying_about import CORRECTED, filled_in, put_by_people, rooms, saved_above
 from tally.records.store import ENTRIES
 from tally.records.typed_since import BY_HAND, written
 from tally.records.vote_chain import OUT
@@ -29,7 +29,6 @@ LATER = regex("再次投票|另行选举|重新[投选]")
 _OF_FIGURES = regex("计票单|报告单")
 # Votes alone in a file of another name may be a box that came late.
 HAND_COUNT = regex("唱票|手工|统计|汇总|结果|当选|复[核点]|核对")
-CORRECTED = regex("(?<![未待])(更正|改正|修[改订]|最[终新]|定稿)(?!以?前)")  # in a name, whatever time its copy has
 _MOST = 2_000_000  # cells of all that are nearly empty: about a second
 
 

@@ -113,3 +113,29 @@ def test_a_trial_of_two_entries_names_no_election_file(tmp_path: Path) -> None:
 def test_the_usual_lines_below_the_ballots(foot: list[list[Any]], codes: set[str], tmp_path: Path) -> None:
     run = counted(tmp_path, [*map(list, ballot_rows(TEN)), [], *foot])
     assert {one["code"] for one in run.json["problems"] if one["severity"] != "info"} == codes
+
+
+@pytest.mark.parametrize(
+    ("numbers", "last", "codes"),
+    [
+        ("收回选票10张，全部有效", (4, 6), set()),
+        ("收回10张，无废票", (4, "", 6), set()),
+        ("收回10张，全部有效", (4, 5), {"T372"}),
+        ("收回10张，全部有效", ("", 10), {"T372"}),
+        ("收回10张，并非全部有效", (4, 6, 0), {"T372"}),
+        ("收回11张，有效10张，无废票", (4, 6), {"T373"}),
+    ],
+)
+def test_noughts_left_out_of_a_tally_sheet(numbers: str, last: Any, codes: set[str], tmp_path: Path) -> None:
+    figures = zip(NAMES, [(9, 1, 0), (10, 0, 0), (7, 2, 1), last], strict=True)
+    run = counted(tmp_path, [[numbers], ["姓名", "赞成", "不赞成", "弃权"], *([name, *own] for name, own in figures)])
+    assert {one["code"] for one in run.json["problems"] if one["severity"] == "error"} == codes
+    if not codes:
+        [contest] = run.json["contests"]
+        answers = [contest["candidates"][-1][kind] for kind in ("approve", "oppose", "abstain")]
+        assert (contest["ballots"]["valid"], answers) == (10, [one or 0 for one in (*last, 0)[:3]])
+
+
+def test_votes_with_their_figures_in_words_are_called_votes(tmp_path: Path) -> None:
+    votes = zip(NAMES, [9, 10, 7, 4], "玖拾柒肆", strict=True)
+    assert the("T319", counted(tmp_path, [["姓名", "得票数", "大写"], *map(list, votes)]))["place"].endswith("A1")

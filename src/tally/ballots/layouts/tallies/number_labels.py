@@ -15,6 +15,7 @@ NUMBERS: Mapping[str, re.Pattern[str]] = {
 }
 _IN_EVERY_LABEL = frozenset("领收效废")  # one of them
 _BLANK_LINE = regex(r"[\s_＿]{0,12}(\d{1,9})[\s_＿]{0,12}(?=张)")  # of a printed form, typed into
+_ALL_VALID = regex("(全部|均|都|全)[为是]?有效(选?票)?|(没有|无)(废|无效)选?票")
 _DIGIT = regex(r"\d")
 _SIGNS, _SIGNS_AND_SPACES = regex(r"[，,、；;。（）()]"), regex(r"[\s，,、；;。（）()]+")
 
@@ -25,6 +26,8 @@ def number_said(text: str, kind: str) -> str | None:
 
     >>> [number_said(text, "valid") for text in ("有 效 票", "第一组（领回选票 12 张，有效 11 张）", "有效期")]
     ['', '11', None]
+    >>> [number_said("收回选票60张，全部有效", kind) for kind in NUMBERS]
+    ['60', '60', '0']
     """
     if _IN_EVERY_LABEL.isdisjoint(text):
         return None
@@ -34,8 +37,13 @@ def number_said(text: str, kind: str) -> str | None:
         return match[match.re.groups] or ""
     if not (bare and _DIGIT.search(bare)):
         return None
-    parts = (NUMBERS[kind].fullmatch(part) for part in (*_SIGNS.split(bare), *_SIGNS_AND_SPACES.split(text)))
-    return next((number for match in parts if match and (number := match[match.re.groups])), None)
+    clauses = (*_SIGNS.split(bare), *_SIGNS_AND_SPACES.split(text))
+    said = next(
+        (one for match in map(NUMBERS[kind].fullmatch, clauses) if match and (one := match[match.re.groups])), None
+    )
+    if said is None and kind != "drawn" and any(map(_ALL_VALID.fullmatch, clauses)):
+        return (drawn := number_said(text, "drawn")) and (drawn if kind == "valid" else "0")
+    return said
 
 
 def is_label(text: str) -> bool:

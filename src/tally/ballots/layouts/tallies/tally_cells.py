@@ -99,19 +99,23 @@ def _has_own(texts: Sequence[str], kind: str) -> bool:
 
 
 def figures_of(
-    grid: Grid, block: Block, row: int, columns: Mapping[str, int], *, write_in: bool
+    grid: Grid, block: Block, row: int, columns: Mapping[str, int], *, write_in: bool, valid: int | None = None
 ) -> tuple[dict[str, int], list[Problem]]:
-    """Return a person's votes by answer, and the cells that hold no number (T372)."""
+    """Return a person's votes by answer, and the cells that hold no number (T372).
+
+    Where the approvals and what else is filled in make up all `valid` ballots, an empty cell can only be a nought.
+    """
     numbers: dict[str, int] = {}
     problems = []
-    for kind in FIGURES:
-        if kind not in columns:
-            continue
-        text = as_read(grid, block, kind, grid.text(row, columns[kind]))
+    texts = {kind: as_read(grid, block, kind, grid.text(row, columns[kind])) for kind in FIGURES if kind in columns}
+    whole = sum(int(text) for text in texts.values() if text.isdecimal() and len(text) < 20) == valid
+    for kind, text in texts.items():
         if write_in and (kind != "approve" or block.across) and (text in NOTHING or set(text) <= set("-—－/")):
             continue
         if text.isdecimal() and len(text) < 20 and int(text) <= MOST:
             numbers[kind] = int(text)
+        elif whole and not text and kind != "approve" and (row, columns[kind]) not in grid.flaws:
+            numbers[kind] = 0
         elif grid.flaws.get((row, columns[kind])) not in REFUSED:
             problems.append(_not_a_number(grid, row, columns[kind], say("“{text}”", text=text[:20])))
     return numbers, problems

@@ -33,7 +33,7 @@ from tally.names.normalise import find_person
 from tally.sheets.grid import Grid
 
 _KIT = "断电备用：手工计票用表"
-_OF_THE_OUTCOME = regex("当选|结果|过半|率|比例|备注|性别|单位|职务")  # headings beside votes
+_OF_THE_OUTCOME = regex("当选|结果|过半|率|比例|大写|备注|性别|单位|职务")  # headings beside votes
 _TICKED = 8  # columns of 1 and 0: so many teams never have one ballot each
 _BALLOTS = 3  # columns of signs
 _OF_ALL = regex("([党纪]委(委员)?|全场|计票)*(汇总|[合总累]计)表?")

@@ -121,7 +121,7 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
                 announced = (row, *figures_of(grid, block, row, columns, write_in=True))
             inside_write_ins = True
             continue
-        numbers, unread = figures_of(grid, block, row, columns, write_in=inside_write_ins)
+        numbers, unread = figures_of(grid, block, row, columns, write_in=inside_write_ins, valid=totals.get("valid"))
         problems += unread if index is not None or inside_write_ins else (replace(one, follows=True) for one in unread)
         if index is not None:
             if index in figures:

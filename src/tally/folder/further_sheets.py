@@ -67,6 +67,11 @@ def beside_the_roster(election: Election) -> list[Table]:
     return [one for one in tables if any(map(any, one.rows)) and one.sheet not in (TEAM_SHEET, DEPUTIES_SHEET)][1:]
 
 
+def lists_ballots(table: Table) -> bool:
+    """Whether such a sheet has a column of 票号: then it is read as ballots or rulings, and not for its people."""
+    return any("票号" in row for row in table.rows[:ROWS])
+
+
 def said_to_leave(election: Election, people: Collection[str]) -> Iterator[tuple[str, str, tuple[str]]]:
     """Yield place, words and name where such a sheet, or the roster's workbook, has words for leaving behind one or
     two of the `people` (keys)."""

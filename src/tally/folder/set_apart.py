@@ -22,6 +22,7 @@ from tally.folder.further_sheets import (
     beside_the_roster,
     further_sheets,
     leaving,
+    lists_ballots,
     said_to_leave,
     sheets_of_lists,
 )
@@ -69,8 +70,9 @@ def sheets_passed_over(election: Election) -> dict[str, list[str]]:
     tables, found = [*further_sheets(election), *beside_the_roster(election)], dict[str, list[str]]()
     told = [f"{one.place} › " for one in set_apart(election) if one.gone] if tables else []
     for table in tables:
-        of_ballots = any("票号" in row for row in table.rows[:ROWS])  # these have their own readers
-        if not of_ballots and not any(where.startswith(f"{place(table.file, table.sheet)} › ") for where in told):
+        if not lists_ballots(table) and not any(
+            where.startswith(f"{place(table.file, table.sheet)} › ") for where in told
+        ):
             found.setdefault(table.file, []).append(table.sheet)
     return found
 

@@ -12,7 +12,7 @@ from functools import cache
 
 import numpy as np
 
-from tally.ballots.about_candidates import PERSONAL, tells_of_people
+from tally.ballots.about_candidates import PERSONAL, against_the_candidates, tells_of_people
 from tally.ballots.addresses import without_addresses
 from tally.ballots.ballot_columns import NUMBER_HEADING, REMARK_HEADING, SURE_TIMES, VOID_HEADING, ballot_column
 from tally.ballots.ballot_numbers import number_key
@@ -137,7 +137,8 @@ def unread_words(
             or (bool(own) and not other and not gone and text not in headings and _is_unknown(text, piles, own))
         )
 
-    rows = texts_around(grid, piles) if tables else texts_around(without_addresses(grid, nameless=True), ())
+    rows = [*(texts_around(grid, piles) if tables else texts_around(without_addresses(grid, nameless=True), ()))]
+    cells |= against_the_candidates(rows) if tables and own else {}
     around = _notes(rows, _standing(contests), wide=bool(own))
     lone = {cell: text for cell, text in around if is_note(text) and not of_spare_ballots(grid, cell, text)}
     read = {cell for pile in piles for cell in pile.beside(lone)} if tables and lone else ()

@@ -21,6 +21,7 @@ from tally.counting.strangers import in_letters, nobodys, strangers, surnames_al
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, place, warning
+from tally.folder.further_sheets import beside_the_roster, further_sheets, lists_ballots
 from tally.folder.roster import ROSTER
 from tally.folder.set_apart import gone_by_the_list
 from tally.names.normalise import name_key
@@ -32,7 +33,7 @@ from tally.records.beside.notes import notes_beside
 from tally.records.beside.other_candidates import margin_in_doubt
 from tally.records.beside.other_folders import copies_beside, other_folders, taken_into_a_folder
 from tally.records.beside.other_results import counted_for_another_end
-from tally.records.beside.recorded_count import MOST_FILES
+from tally.records.beside.recorded_count import MOST_FILES, UNREAD
 from tally.records.beside.saved_early import saved_early
 from tally.records.beside.superseded import superseded
 from tally.records.beside.unread_rules import later_settings, unread_rules
@@ -151,6 +152,7 @@ def not_counted(
 
         problems += in_the_roster(election, {str(one["ballot"]) for one in record.get("rulings", ())}, piles)
     problems += _sheets_passed_over(election, record) if any(one.code == "T879" for one in (*said, *problems)) else ()
+    problems += _among_the_lists(election, record)
     problems += said_when_made(election, record, said)
     if record["entry"] == "scanned":
         from tally.records.beside.since_the_scan import since_the_scan
@@ -185,6 +187,19 @@ def _sheets_passed_over(election: Election, record: Mapping[str, Any]) -> list[P
                 sheets = [one for one in open_workbook(path, file).sheet_names if (file, one) not in named]
                 others |= {place(file, sheet): SheetPath(path, sheet) for sheet in sheets[:MOST_FILES]}
     return [one for one in other_ballots(record, election, others) if one.code != "T873" or "names" in one.found.values]
+
+
+def _among_the_lists(election: Election, record: Mapping[str, Any]) -> list[Problem]:
+    """Warn of ballots on a sheet of the candidates' or the roster's workbook that are not those counted (T873)."""
+    counted = {file["path"]: file.get("ballots", 0) for file in record["inputs"] if file["role"] == "ballots"}
+    if "contests" not in record or sum(counted.values()) > MOST_BALLOTS:
+        return []
+    others = {
+        place(table.file, table.sheet): SheetPath(election.folder / table.file, table.sheet)
+        for table in (*further_sheets(election), *beside_the_roster(election))
+        if table.file not in counted and lists_ballots(table)
+    }
+    return [one for one in (other_ballots(record, election, others) if others else ()) if one.found != UNREAD]
 
 
 def _said_by_the_list(note: Problem, election: Election) -> bool:

@@ -39,6 +39,7 @@ _A_RULING = regex(  # a line of rulings.toml that has kept its #, or one in word
     r"\s*(ballot\s*=|[A-Za-z甲乙丙丁]?-?\d+([、，,]\w?-?\d+)*号?\W?(作废|无效|不[算计]|有记号|撕))"
 )
 _A_ROSTER = regex(r"(roster|(?!.*候选).*名册).*\.xls.?")
+_README, _A_NUMBER = "README.md", regex(r"(?<!\d)\d{1,6}(?=[、，,\d]{0,40}号)")
 _NOT_TO_COUNT = regex(r"\d号.{0,20}(不算|不计|作废|无效|废票)")
 
 
@@ -54,6 +55,8 @@ def notes_beside(record: Mapping[str, Any], folder: Path, *, outside: bool = Fal
             notes = (line for line in short_lines(path) if ruled.isdisjoint(re.findall(r"\d+", line)))
             told = [note for note in notes if is_against(note, elected) or of_a_ballot(note) or _A_RULING.match(note)]
             yield from _said(path.name if path in texts else seen_from(path, folder), told)
+    with suppress(OSError):
+        yield from _said(_README, _added_to_the_readme(record, folder, elected, ruled))
     for path in sorted(folder.glob("*号*票*")):  # a photograph of a ballot, with what is wrong with it for a name
         named = any(name in path.stem for name in elected) or speaks_of_ballots(path.stem)
         if named and ruled.isdisjoint(re.findall(r"\d+", path.stem)) and of_a_ballot(path.stem):
@@ -68,6 +71,17 @@ def notes_beside(record: Mapping[str, Any], folder: Path, *, outside: bool = Fal
         with suppress(Problems, OSError):
             if (role in ("candidates", "roster") or path not in roles) and path.stat().st_size <= MOST_BYTES:
                 yield from _in_a_list(path, elected, record["contests"] if role == "candidates" else ())
+
+
+def _added_to_the_readme(record: Mapping[str, Any], folder: Path, elected: Sequence[str], ruled: set[str]) -> list[str]:
+    """Return the lines on single ballots, or on somebody's leaving, in the text that came with the folder."""
+    names = [who["name"] for contest in record["contests"] for who in contest["candidates"]]
+    lines = (line for line in short_lines(folder / _README) if ruled.isdisjoint(_A_NUMBER.findall(line)))
+    return [
+        line
+        for line in lines
+        if is_against(line, elected) or (_A_NUMBER.search(line) and any(word in line for word in ("票", *names)))
+    ]
 
 
 def _beside_the_ballots(roles: Mapping[Path, str], folder: Path) -> list[Path]:

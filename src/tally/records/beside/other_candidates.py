@@ -10,6 +10,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
 
+from tally.ballots.notes.other_seats import against_its_seats
 from tally.domain.election import Contest, Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, place, warning
@@ -18,6 +19,7 @@ from tally.folder.bars import surely_bars
 from tally.folder.candidate_notes import speaks_against
 from tally.folder.election import FILE
 from tally.folder.roster import ROSTER
+from tally.folder.seats_said import out_of, to_elect
 from tally.names.normalise import name_key
 from tally.records.beside.lives import barred_in_lives
 from tally.rules.candidate_surplus import contest_surplus, still_standing, surplus_is_required
@@ -32,6 +34,7 @@ _EARLIER = regex("初步|预备|推荐|预选|[旧原]|前[)）]?$")
 _FINAL = regex("定稿|终稿|最[终新]|正式|(调整|修改|批复)后")
 _DROPPED = regex("withdrawn|不(选|参加)了|[去拿划删]掉")
 _LEAVING = regex("退出|不再|取消")  # in the name of a file that may be of any kind: 某某退出选举的申请.pdf
+_SEATS, _OF_THE_PAST = regex(r"(?m)^seats *= *(\d{1,6}) *#(.{1,80})"), regex("上[届次轮]|[原曾已]|此前|第.[次轮]")
 _SHORT, _SMALL = 4096, 1 << 18  # bytes; a longer text is a speech or a method
 _FILES, _FEW = 8, 2  # looked into; people whom a later list lacks
 _NAME = 20  # characters
@@ -51,6 +54,7 @@ def margin_in_doubt(election: Election, asked_about: Collection[str] = ()) -> It
         lists |= {path.name: {*filter("".join(text_of(path).split()).__contains__, keys)} for path in final}
     for path in sorted(path for path in election.folder.glob("[!~.]*.*") if _LEAVING.search(path.stem))[:_FILES]:
         notes[path.name] = [*notes.get(path.name, ()), path.stem]
+    yield from _seats_in_a_comment(election)
     for contest in election.contests:
         margin = contest_surplus(book, election, contest)
         if margin.holds and surplus_is_required(book, election, contest):
@@ -60,6 +64,19 @@ def margin_in_doubt(election: Election, asked_about: Collection[str] = ()) -> It
                 if len(names) > spare and not any(name_key(name) in asked_about for name in names):
                     found = say("照这里，{names}不再是{office}候选人，差额就不够了", names=names, office=contest.office)
                     yield warning("T885", where, found, _REMEDY, margin.rule)
+
+
+def _seats_in_a_comment(election: Election) -> Iterator[Problem]:
+    """Warn where the words behind `seats = 6` give other seats (T878): one of the two was mistyped."""
+    with suppress(OSError):
+        settings = (election.folder / FILE).read_text(encoding="utf-8-sig", errors="replace")[:_SMALL]
+        tables = settings.split("[[contest]]")[1:]
+        for contest, table in zip(election.contests, tables, strict=False):
+            for seats, words in _SEATS.findall(table):
+                if int(seats) == contest.seats and not _OF_THE_PAST.search(words):
+                    yield from against_its_seats(
+                        [*to_elect([words]), *out_of([words], len(contest.candidates))], FILE, contest
+                    )
 
 
 def lists_beside(

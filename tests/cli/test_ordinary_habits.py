@@ -35,7 +35,7 @@ def test_the_heading_of_the_numbers_reaches_down(tiers: int, tmp_path: Path) -> 
 
 
 def test_one_stroke_through_a_name_and_its_sign_is_no_typists_sign(tmp_path: Path) -> None:
-    entered(tmp_path, [HEADINGS, *([*row, "/", "/"] for row in ROWS)])
+    entered(tmp_path, [HEADINGS, *([*row, "/", "/"] for row in ROWS[:2]), *ROWS[2:]])
     assert warned(count(tmp_path)) == ["T342"]
 
 

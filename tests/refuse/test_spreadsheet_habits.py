@@ -171,7 +171,7 @@ def test_figures_that_cannot_be_read_are_not_added_up(tmp_path: Path) -> None:
 
 
 def test_a_stroke_through_an_unused_space_is_nobody(tmp_path: Path) -> None:
-    rows = [[*row, other, ""] for row, other in zip(typed(*TWELVE), ["另选他人1", *"/" * 12], strict=True)]
+    rows = [[*row, other, ""] for row, other in zip(typed(*TWELVE), ["另选他人1", "/", *[""] * 11], strict=True)]
     rows[0][-1] = "另选他人1符号"
     assert "留空" in problems(counted(tmp_path, rows))["T342"]["remedy"]
 

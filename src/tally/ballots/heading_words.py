@@ -29,7 +29,7 @@ FILE_OF_ORIGIN = ("source.name", "源.名称", "来源文件", "文件名", "文
 BOOKKEEPING = frozenset(
     {"录入人", "录入员", "录入时间", "录入日期", "复核人", "复核员", "核对人", "校对人", "时间", "日期", "组别", "小组"}
     | {"计票组", "票箱", "箱号", "票箱号", "页码", "页", "代表团", "选区", "批次", "批号", "扫描时间"}
-    | {"监票人", "监票员", "计票人", "计票员", "唱票人", "审核人", *FILE_OF_ORIGIN}
+    | {"监票人", "监票员", "计票人", "计票员", "唱票人", "唱票员", "记票人", "记票员", "审核人", *FILE_OF_ORIGIN}
 )
 # Verdicts on each ballot, by what a tick under them means: see `checked_columns`.
 CHECKED = frozenset(

@@ -12,8 +12,11 @@ from tally.ballots.heading_words import folded
 from tally.ballots.suspicion import each
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, info
+from tally.domain.regex import regex
 from tally.names.normalise import normalise
 from tally.sheets.grid import Grid, Rows
+
+_A_PAGE = regex(r"第[\d一二三四五六七八九十]{1,3}页")
 
 
 def without_headings(grid: Grid, rows: Rows, number: int | None, marks: Collection[int]) -> tuple[Rows, list[Problem]]:
@@ -44,9 +47,14 @@ def _says_the_same(grid: Grid, row: int, heading: int) -> bool:
     """Brackets matter where they alone tell columns apart: 张伟（东村）, 甲一（赞成）."""
     times = Counter(map(folded, grid.row_texts(heading)))
     return all(
-        folded(one) == folded(other) and (times[folded(one)] < 2 or normalise(one).note == normalise(other).note)
+        _on_any_page(one) == _on_any_page(other)
+        and (times[folded(one)] < 2 or normalise(one).note == normalise(other).note)
         for one, other in zip(grid.row_texts(row), grid.row_texts(heading), strict=True)
     )
+
+
+def _on_any_page(text: str) -> str:
+    return _A_PAGE.sub("第页", folded(text)) if "页" in text else folded(text)
 
 
 def ballots_above(

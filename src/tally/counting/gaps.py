@@ -15,7 +15,7 @@ _OF_A_TEAM = regex(r"^\w\W?$|[\d组团箱]")  # before a number; the ballots tha
 LAST_DIGITS = regex(r"(?s)(.*?)(\d{1,9})号?")
 _NOTED = regex(r"(\d{1,9})(?:\([^\d组团]+\)|×\d{1,4})")  # 41（流动）, 60×6
 _OF_CANDIDATES = regex(WITHHELD)  # the figures in 差8、9号 number no ballots
-_HUNDRED = 100
+_A_BUNDLE, _HUNDRED = 10, 100
 _A_TEAM = 5  # no other team has so many times fewer ballots than the one before it
 
 _Runs = dict[str, list[tuple[int, int]]]  # first numbers and stops, by what stands before them
@@ -84,18 +84,21 @@ def gaps(parts: Iterable[Numbers], lacking: int, *, to_the_end: bool = False, mo
 def overlaps(parts: Iterable[Numbers]) -> list[str]:
     """Return the numbers that one team ends with and the next begins with, each under its own letter."""
     runs, _ = _by_prefix(parts)
-    return [str(at) for prefix, due in _first_due(runs).items() for at in range(min(runs[prefix])[0], due)]
+    series = _first_due(runs) or _first_due(runs, _A_BUNDLE)
+    return [str(at) for prefix, due in series.items() for at in range(min(runs[prefix])[0], due)]
 
 
-def _first_due(runs: _Runs) -> dict[str, int]:
-    """Return with which number each series would begin, where all go on from one another: A-40, B-41.
+def _first_due(runs: _Runs, shared: int = MOST_IN_A_ROW) -> dict[str, int]:
+    """Return with which number each series would begin, where all go on from one another: A-40, B-41. So many
+    numbers may be `shared`.
 
     >>> _first_due({"A": [(1, 41)], "B": [(40, 81)]}), _first_due({"A": [(1, 41)], "B": [(3, 41)]})
     ({'B': 41}, {})
     """
     steps = [*pairwise(sorted((min(held)[0], max(held)[1], prefix) for prefix, held in runs.items() if held))]
-    run_on = all(
-        max(one[0], 1, one[1] - MOST_IN_A_ROW - 1) < other[0] and one[1] + 1 < other[1] for one, other in steps
+    late = shared == MOST_IN_A_ROW or all(one[0] + one[1] < 2 * other[0] for one, other in steps)
+    run_on = late and all(
+        max(one[0], 1, one[1] - shared - 1) < other[0] and one[1] + 1 < other[1] for one, other in steps
     )
     return {other[2]: one[1] for one, other in steps} if run_on else {}
 

@@ -44,11 +44,8 @@ def skipped_numbers(election: Election, contest: Contest, piles: Sequence[Entere
     some may be missing and others entered twice, or the number collected was taken from the rows."""
     where, entered = place("election.toml", contest.id), sum(pile.ballots for pile in piles)
     numbered = not without_a_number(election, piles)
-    if twice := overlaps(pile.numbers for pile in piles):
-        found = say("{office}的票号是接着编的，两个组却都有{numbers}", office=contest.office, numbers=first_few(twice))
-        return [
-            warning("T872", where, found, say("看交接处的票是不是录了两遍，另有一张漏录；是两张票的，不用改"), "I1")
-        ]
+    if twice := typed_by_both(contest, [pile.numbers for pile in piles], where):
+        return twice
     kept = (contest.issued or voted(contest, election.attendance)[0]) - entered
     absent = (election.attendance.entitled or 0) - entered
     clue = _teams_lacking(piles) if max(kept, absent) > MOST_IN_A_ROW else NOTHING
@@ -79,6 +76,14 @@ def skipped_numbers(election: Election, contest: Contest, piles: Sequence[Entere
     found = say("{office}没有票号{numbers}，录入的张数却够了", office=contest.office, numbers=first_few(skipped))
     remedy = say("点票时跳过了号的，不用改；不是的，对照选票：有一张漏录了，另有一张录了两遍")
     return [warning("T872", where, found, remedy, "I1")]
+
+
+def typed_by_both(contest: Contest, piles: Sequence[Numbers], where: str) -> list[Problem]:
+    """Ask about the 票号 that one team ends with and the next begins with, each under its own letter (T872)."""
+    if not (twice := overlaps(piles)):
+        return []
+    found = say("{office}的票号是接着编的，两个组却都有{numbers}", office=contest.office, numbers=first_few(twice))
+    return [warning("T872", where, found, say("看交接处的票是不是录了两遍，另有一张漏录；是两张票的，不用改"), "I1")]
 
 
 def _teams_lacking(piles: Sequence[Entered]) -> Message:

@@ -6,7 +6,7 @@ None of this changes a figure; it is asked about.
 from __future__ import annotations
 
 import re
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 
@@ -36,6 +36,7 @@ def doubted_sizes(
         *_forgotten(grid, column, rows, times),
         *(_heap_twice(grid, column, rows, batch, times) or _twice_in_a_team(grid, column, rows, batch, times, teams)),
         *_no_heaps(grid, column, rows, times),
+        *_rows_like_it(grid, column, rows, batch, times),
     ]
 
 
@@ -118,17 +119,37 @@ def _odd_heaps(grid: Grid, column: int, rows: Rows, times: Rows) -> list[Problem
 
 
 def _no_heaps(grid: Grid, column: int, rows: Rows, times: Rows) -> Iterator[Problem]:
-    """Warn of figures that count rows (T857): each says how many follow up to the next, or they rise by one."""
+    """Warn of figures that count rows (T857): those up to the next figure, since the last one or from the top; or
+    they rise by one."""
     heaps = np.flatnonzero(times > 1)
     if times[heaps].min() > SORTED and np.array_equal(times[heaps], np.diff([*heaps, len(rows)])):
         found = say(
             "张数{count}恰是从这一行起的行数，像是这一摞的张数，却当作同样的票计入了", count=int(times[heaps[0]])
         )
         yield warning("T857", grid.place(int(rows[heaps[0]]), column), found, say("每张票各录了一行的，清空张数"))
+    elif times[heaps].min() > SORTED and any(
+        np.array_equal(times[heaps], counted) for counted in (np.diff([-1, *heaps]), heaps + 1)
+    ):
+        found = say("张数{count}恰是到这一行为止的行数，像是合计，却当作同样的票计入了", count=int(times[heaps[0]]))
+        yield warning("T857", grid.place(int(rows[heaps[0]]), column), found, say("每张票各录了一行的，清空张数"))
     rising = (np.diff(times) == 1).tobytes().find(b"\1" * SORTED)
     if rising >= 0:
         found = say("从这一行起张数一行比一行多1，像是拖下来的")
         yield warning("T857", grid.place(int(rows[rising]), column), found, say("再数一遍这几摞，改正张数或票号"))
+
+
+def _rows_like_it(grid: Grid, column: int, rows: Rows, batch: Batch, times: Rows) -> Iterator[Problem]:
+    """Warn where most figures say how many rows have the same marks (T857), as a search for doubles does."""
+    kinds = [marks.tobytes() for marks in batch.marks.T[:MOST_KINDS]]
+    alike, heaps = Counter(kinds), np.flatnonzero(times[: len(kinds)] > 1).tolist()
+    agree = [at for at in heaps if alike[kinds[at]] == times[at]]
+    if len(agree) > 2 and len(agree) >= MOSTLY * (len(heaps) - len(agree)) and times[agree].max() > 2:
+        found = say(
+            "张数恰是表里符号相同的行数，像是查重的一列；{rows}行却计作了{count}张",
+            rows=len(rows),
+            count=int(times.sum()),
+        )
+        yield warning("T857", grid.place(int(rows[agree[0]]), column), found, say("每张票各录了一行的，清空张数"))
 
 
 def _heap_twice(grid: Grid, column: int, rows: Rows, batch: Batch, times: Rows) -> list[Problem]:

@@ -21,7 +21,7 @@ from tally.ballots.guessing.people import may_be_person
 from tally.ballots.guessing.tables import first_of_figures
 from tally.ballots.heading_words import COVER
 from tally.ballots.headings import read_headings
-from tally.ballots.inspection.odd_headings import odd_headings
+from tally.ballots.inspection.odd_headings import behind_a_gap, odd_headings
 from tally.ballots.layouts.arranging import within
 from tally.ballots.layouts.layout import ABSTAIN, Part, Setting, is_of
 from tally.ballots.layouts.like_figures import like_figures
@@ -265,7 +265,8 @@ def _part(part: Part, setting: Setting, *, guessed: bool) -> PartSeen:
     mentions = _mentions(read.batch, part.grid, part.contest) if guessed and layout in ("names", "long") else {}
     added = _added(read.batch, part.grid, part.contest) if guessed and layout == "matrix" else ()
     seen = PartSeen(office, layout, profile, guessed, columns, ballots, signs, problems, mentions=mentions, added=added)
-    return replace(seen, apart=(*odd_headings(part.grid, part.contest),)) if guessed and layout == "matrix" else seen
+    odd = {"matrix": odd_headings, "transposed": behind_a_gap}.get(layout)
+    return replace(seen, apart=(*odd(part.grid, part.contest),)) if guessed and odd else seen
 
 
 def _added(batch: Batch, grid: Grid, contest: Contest) -> tuple[str, ...]:

@@ -6,7 +6,7 @@ A clerk gives somebody written in a column of his own, or has one twice. It elec
 from __future__ import annotations
 
 from collections.abc import Iterator
-from itertools import takewhile
+from itertools import pairwise, takewhile
 
 from tally.ballots.headings import Headings, read_headings
 from tally.domain.election import Contest
@@ -26,6 +26,7 @@ def odd_headings(grid: Grid, contest: Contest) -> Iterator[tuple[str, Message]]:
     if headings is None:
         return
     texts = [grid.text(headings.row, column).strip() for column in headings.candidates]
+    yield from behind_a_gap(grid, contest)
     for who in _the_rest(contest, len([*takewhile(_NUMBERED.match, texts)])):
         yield who, say("别人都有序号，最后的“{name}”没有", name=who)
     closing = [headings.of_ballot[kind] for kind in ("remark", "void") if kind in headings.of_ballot]
@@ -37,6 +38,16 @@ def odd_headings(grid: Grid, contest: Contest) -> Iterator[tuple[str, Message]]:
     for text in texts:
         if (again := _ONCE_MORE.fullmatch(text)) and again[1] in texts:
             yield text, say("“{name}”像是“{first}”一列又来了一遍", name=text, first=again[1])
+
+
+def behind_a_gap(grid: Grid, contest: Contest) -> Iterator[tuple[str, Message]]:
+    """Yield likewise the last one or two whom other columns part from all the rest; in a turned sheet, other rows."""
+    headings, _ = read_headings(grid, contest)
+    lines = [sum(grid.cell_of(headings.row, column)) for column in headings.candidates] if headings else []
+    steps = [after - before for before, after in pairwise(lines)]
+    together = len([*takewhile(lambda step: step <= steps[0], steps)]) + 1
+    for who in _the_rest(contest, together) if lines else ():
+        yield who, say("“{name}”排在最后，与别的候选人之间隔开了", name=who)
 
 
 def _the_rest(contest: Contest, alike: int) -> list[str]:

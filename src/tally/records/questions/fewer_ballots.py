@@ -10,7 +10,7 @@ from collections.abc import Iterator
 
 from tally.ballots.by_hand.void import MORE_THAN_ISSUED
 from tally.counting.canvass import Canvass, ContestResult, Pile
-from tally.counting.seemingly_missing import numbers_left_out
+from tally.counting.seemingly_missing import numbers_left_out, typed_by_both
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, place, warning
 from tally.folder.election import FILE
@@ -26,10 +26,12 @@ def is_of_a_folder(code: str, where: str) -> bool:
 
 
 def short_on_trial(canvass: Canvass) -> Iterator[Problem]:
-    """Warn of each contest that has fewer rows than people present or than another contest, or lacks 票号 (T872)."""
+    """Warn of each contest that has fewer rows than people present or than another contest, lacks 票号 or has some
+    in two teams (T872)."""
     present = canvass.election.attendance.present or 0
     for result in (result for result in canvass.results if result.piles):
         numbers = numbers_left_out(canvass.election, [pile.numbers for pile in result.piles], result.collected)
+        yield from typed_by_both(result.contest, [pile.numbers for pile in result.piles], result.piles[-1].name)
         figures = {"office": result.contest.office, "entered": result.collected, "present": present}
         if result.collected == present:
             found = say("{office}有{entered}张", **figures)

@@ -61,11 +61,10 @@ def _picked(piles: Sequence[Pile], parts: Sequence[Numbers], groups: Sequence[Se
 def _in_two_piles(piles: Sequence[Pile]) -> Iterator[Problem]:
     if twice := tuple(map(str, doubles([pile.numbers for pile in piles]))):
         holding = tuple(pile.name for pile in piles if any(map(pile.numbers.has, twice)))
-        found = say(
-            "票号{numbers}在两个文件里都有，都已计入：{files}",
-            numbers=twice if len(twice) <= MOST_SHOWN else in_short(twice),
-            files=holding,
-        )
+        named = {"numbers": twice if len(twice) <= MOST_SHOWN else in_short(twice), "files": holding}
+        found = say("票号{numbers}在两个文件里都有，都已计入：{files}", **named)
+        if len({name.partition(" › ")[0] for name in holding}) == 1:
+            found = say("票号{numbers}在两摞里都有，都已计入：{files}", **named)
         late = next((pile.name for pile in piles if pile.name in holding and not pile.numbers.has("1")), "")
         remedy = say("各组分别编号的，是 {pile} 少了开头的几张；不是的，{remedy}", pile=late, remedy=_REMEDY)
         yield warning("T355", holding[0], found, remedy if late and len(twice) > MOST_SHOWN else _REMEDY)

@@ -39,7 +39,10 @@ def read(run: Run) -> tuple[list[int], list[tuple[str, int]]]:
 def test_boxes_for_names_that_are_all_ruled_off(box: tuple[str, str], tmp_path: Path) -> None:
     head, *rows = rows_with("另选他人1", "另选他人1符号")
     rows = [head, *([*row, *box] for row in rows), [31, *"×××××", "赵芒种", "○"]]
-    assert read(tried(tmp_path, rows, "--json")) == (APPROVALS, [("赵芒种", 1)])
+    run = tried(tmp_path, rows, "--json")
+    assert read(run) == (APPROVALS, [("赵芒种", 1)])
+    # The stand-alone recount goes by this remark to the list of ballots as they were read.
+    assert [f"“{box[0]}”" in one["found"] for one in run.json["problems"] if one["code"] == "T320"] == [True]
 
 
 @pytest.mark.parametrize(("ruled", "last"), [(15, ("", "")), (29, ("/", "○"))], ids=["half", "one approved"])

@@ -19,7 +19,6 @@ from tally.ballots.layouts.three_columns import three_columns
 from tally.ballots.layouts.whole_tables import whole_tables
 from tally.ballots.not_void import without_noes
 from tally.ballots.office_prefixes import without_needless_offices
-from tally.ballots.ruled_off import without_strokes
 from tally.ballots.tall_ballots import names_gathered, one_row_each
 from tally.ballots.write_in_boxes import with_boxes
 from tally.domain.election import Contest
@@ -66,7 +65,7 @@ def parts_of(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[
         return []
     if setting.profile:
         return profiled(grid, contests, setting)
-    grid = one_row_each(without_strokes(without_noes(grid, setting.method), setting.method))
+    grid = one_row_each(without_noes(grid, setting.method))
     parts = _as_one_table(grid, contests, setting)
     sound = {part.contest.id for part in parts if not errors_among(part.problems)}
     if len(sound) < max(len(parts), 2) and setting.layout in ("", "side-by-side"):

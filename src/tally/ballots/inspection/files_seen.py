@@ -31,6 +31,7 @@ from tally.ballots.layouts.tallies.tally_sheet import without_sums
 from tally.ballots.matrix import read_matrix
 from tally.ballots.other_sheets import like_ballots
 from tally.ballots.statistics import without_statistics
+from tally.ballots.traces.untouched_rows import without_nobodies
 from tally.ballots.unsigned_names import unprovided
 from tally.ballots.which_layout import in_usual_words, parts_of
 from tally.ballots.which_sheets import accompanies, no_such_sheet
@@ -252,7 +253,7 @@ def _part(part: Part, setting: Setting, *, guessed: bool) -> PartSeen:
         piles, summed = without_sums(part.tallied, [part.contest])
         ballots = sum(pile.ballots for pile in piles) if piles else None
         return PartSeen(office, layout, profile, guessed, (), ballots, {}, (*part.problems, *summed))
-    typed = _texts(part.grid, part.contest)
+    typed = _texts(part.grid, part.contest, setting.method.legend)
     method = replace(setting.method, legend=_every(typed)) if guessed else setting.method
     read = read_matrix(part.grid, part.contest, method, setting.name, guessed=guessed)
     problems = (*part.problems, *read.problems)
@@ -287,11 +288,12 @@ def _mentions(batch: Batch, grid: Grid, contest: Contest) -> dict[str, int]:
     return {who.name: int(filled[grid.codes[batch.columns[who.key], rows]].sum()) for who in contest.candidates}
 
 
-def _texts(grid: Grid, contest: Contest) -> list[str]:
+def _texts(grid: Grid, contest: Contest, legend: Legend) -> list[str]:
     """Return what stands in the columns of signs: all of it is signs when nobody says which signs there are."""
     headings, _ = read_headings(grid, contest)
     if headings is None:
         return []
+    grid, _ = without_nobodies(grid, headings, legend)
     codes = grid.used(grid.codes[np.array([*headings.candidates, *headings.signs.values()])][:, headings.row + 1 :])
     return sorted({fold(grid.texts[code]) for code in codes if grid.texts[code].strip()})[:MOST_SIGNS]
 

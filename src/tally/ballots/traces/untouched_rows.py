@@ -6,6 +6,7 @@ ballot that was skipped leaves no empty row.
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from dataclasses import replace
 
 import numpy as np
@@ -20,6 +21,7 @@ from tally.domain.problem import Problem, error, info, warning
 from tally.sheets.grid import Grid, Rows
 
 _NOBODY = ("无", "(无)")
+_STROKES = frozenset(map(fold, ("/", "\\", "-", "--", "—", "——")))
 _FEW = 3  # candidates, all of whom an elector may well oppose; ballots, all of which may be blank
 
 
@@ -45,15 +47,34 @@ def without_idle_signs(grid: Grid, headings: Headings, legend: Legend) -> Grid:
 
 def without_nobodies(grid: Grid, headings: Headings, legend: Legend) -> tuple[Grid, list[Problem]]:
     """Return the sheet without 无 where nobody is written in, and say so (T320); a row with nothing else is then still
-    one that nobody typed. Not where 无 is the typists' sign for a mark: that row may be one column too far."""
+    one that nobody typed. Not where 无 is the typists' sign for a mark: that row may be one column too far.
+
+    A stroke through the box is read likewise where most rows have it; on a few it may be the elector's.
+    """
     boxes = [*headings.names.values(), *headings.signs.values()]
     used = grid.used(*(grid.codes[at] for at in boxes)) if boxes else ()
     words = [code for code in used if (text := fold(grid.texts[code])) in _NOBODY and text not in legend.meanings]
-    if not words:
+    strokes = [code for code in used if (text := fold(grid.texts[code])) in _STROKES and text not in legend.meanings]
+    ruled = [one for code in strokes for one in _ruled_off(grid, headings, code)]
+    if not (words or ruled):
         return grid, []
     codes = grid.codes.copy()
     codes[boxes] *= ~grid.among(words)[codes[boxes]]
-    return replace(grid, codes=codes), [info("T320", grid.place(), say("另选他人一列里的“无”，当作没有另选他人"))]
+    for column, rows in ruled:
+        codes[column, rows] = 0
+    text = "无" if words else grid.text(int(ruled[0][1][0]), ruled[0][0]).strip()
+    said = say("另选他人一列里的“{text}”，当作没有另选他人", text=text)
+    return replace(grid, codes=codes), [info("T320", grid.place(), said)]
+
+
+def _ruled_off(grid: Grid, headings: Headings, stroke: int) -> Iterator[tuple[int, Rows]]:
+    """Yield column and rows of the boxes that mostly have the `stroke` for a name, and the same or no sign."""
+    typed = int(np.count_nonzero(grid.codes[[*headings.candidates], headings.row + 1 :].any(axis=0)))
+    for box, name in headings.names.items():
+        sign = headings.signs.get(box, name)
+        rows = np.flatnonzero((grid.codes[name] == stroke) & np.isin(grid.codes[sign], (0, stroke)))
+        if 2 * len(rows) > max(typed, _FEW):
+            yield from ((name, rows), (sign, rows))
 
 
 def untouched_rows(grid: Grid, headings: Headings, rows: Rows, legend: Legend) -> list[Problem]:

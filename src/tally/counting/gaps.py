@@ -94,6 +94,8 @@ def _first_due(runs: _Runs, shared: int = MOST_IN_A_ROW) -> dict[str, int]:
 
     >>> _first_due({"A": [(1, 41)], "B": [(40, 81)]}), _first_due({"A": [(1, 41)], "B": [(3, 41)]})
     ({'B': 41}, {})
+    >>> [_first_due({"A": [(1, 13)], "B": [(first, 25)]}, shared=10) for first in (8, 4)]  # B lost its first three
+    [{'B': 13}, {}]
     """
     steps = [*pairwise(sorted((min(held)[0], max(held)[1], prefix) for prefix, held in runs.items() if held))]
     late = shared == MOST_IN_A_ROW or all(one[0] + one[1] < 2 * other[0] for one, other in steps)

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
+from collections import Counter, defaultdict
+from collections.abc import Sequence
 from itertools import pairwise
 from string import digits
 
@@ -55,18 +56,27 @@ def teams_of(grid: Grid, heading: int, batch: Batch) -> tuple[str, ...]:
 def stretches_of(batch: Batch) -> tuple[str, ...]:
     """Return for each ballot what its stretch is called, where a sheet names no teams and shows their borders: 票号
     that begin otherwise (A01, 2-1, 301), or other rows between the ballots, such as a 小计."""
-    if len({*batch.teams}) > 1 or batch.nth is not None or batch.rows is None:
+    if len({*batch.teams}) > 1 or batch.rows is None:
         return ()
     if not 2 * _A_TEAM <= batch.ballots <= MOST:
         return ()
     numbers = batch.numbers if batch.numbers and number_order(batch) is None else ()  # else sorted by their marks
+    numbers = numbers if batch.nth is None else tuple(number.partition("/")[0] for number in numbers)
     by_number = [at for at, pair in enumerate(pairwise(numbers), 1) if _begins_anew(*pair)]
     by_row = (np.flatnonzero(np.diff(batch.lines_of(NUMBER_HEADING)) > 1) + 1).tolist()
     for cuts in (by_number, by_row):
         bounds = [*pairwise([0, *cuts, batch.ballots])]
-        if 1 < len(bounds) <= _MOST_TEAMS and all(end - first >= _A_TEAM for first, end in bounds):
+        teams = 1 < len(bounds) <= _MOST_TEAMS and all(end - first >= _A_TEAM for first, end in bounds)
+        if teams and (batch.nth is None or _each_sorted_its_own(batch, bounds)):
             return tuple(f"第{first + 1}—{end}张" for first, end in bounds for _ in range(first, end))
     return ()
+
+
+def _each_sorted_its_own(batch: Batch, bounds: Sequence[tuple[int, int]]) -> bool:
+    """Whether every stretch of heaps has a kind of ballot that another has too; else they are pages of one sorting."""
+    kinds = [{marks.tobytes() for marks in batch.marks.T[first:end]} for first, end in bounds]
+    stretches = Counter(kind for own in kinds for kind in own)
+    return all(any(stretches[kind] > 1 for kind in own) for own in kinds)
 
 
 def _begins_anew(before: str, number: str) -> bool:

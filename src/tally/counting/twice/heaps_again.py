@@ -15,6 +15,7 @@ from tally.counting.twice.seldom_rows import Twice
 
 _FEWEST = 3  # rows
 _SPREAD = 12  # 4π, rounded against the suspicion
+_SINGLE = 4  # another team has just one such ballot less often than every second time
 _ONCE_IN = 80  # for each place where the rows might stand again; `make copies` measures what honest halls reach
 _LOOKED_AT = 256  # rows
 
@@ -53,9 +54,10 @@ def _shared(one: Sequence[tuple[int, int]], other: Sequence[tuple[int, int]]) ->
 
 def _is_beyond_chance(sizes: Sequence[int], places: int) -> bool:
     """Whether so many pairs of `places` seldom have these sizes twice; both sides are squared. Single ballots are what
-    is left over in every team."""
+    is left over in every team, so that one says nothing and each further one little."""
     pairs = places * (places - 1) // 2
-    return prod(_SPREAD * size for size in sorted(sizes)[:-1] if size > 1) > (_ONCE_IN * pairs) ** 2
+    singles = prod(_SINGLE for _ in range(sizes.count(1) - 1))
+    return singles * prod(_SPREAD * size for size in sorted(sizes)[:-1] if size > 1) > (_ONCE_IN * pairs) ** 2
 
 
 def _ballots(rows: Sequence[tuple[int, int]]) -> int:

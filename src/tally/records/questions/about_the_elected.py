@@ -9,6 +9,7 @@ from typing import Any
 
 from tally.counting.canvass import Canvass, ContestResult, Pile
 from tally.counting.strangers import misspelt_candidates
+from tally.counting.twice.rows_twice import COPY
 from tally.domain.problem import Problem
 from tally.records.questions.at_stake import is_told
 from tally.records.questions.bundles import bundles
@@ -21,7 +22,7 @@ from tally.records.questions.fewer_ballots import (
     short_of_people,
     short_on_trial,
 )
-from tally.records.questions.like_piles import like_piles
+from tally.records.questions.like_piles import equal_stretches, like_piles
 from tally.records.questions.missed_keys import missed_keys, missed_tabs
 from tally.records.questions.not_on_the_ballot import added_last, empty_columns, hardly_chosen, not_printed
 from tally.records.questions.other_columns import other_columns
@@ -111,9 +112,15 @@ def _of_teams(canvass: Canvass, said: Sequence[Problem]) -> list[Problem]:
 
 
 def _of_stretches(canvass: Canvass, said: Sequence[Problem]) -> list[Problem]:
-    """Ask about a stretch between borders that is unlike the rest of its contest."""
-    stretches = _parted(canvass, said, lambda pile: pile.stretches)
-    return [*islice((one for one in unlike_piles(stretches) if one not in said), 1)] if stretches else []
+    """Ask about a stretch between borders that is unlike the rest of its contest, or has just another's figures."""
+    if (stretches := _parted(canvass, said, lambda pile: pile.stretches)) is None:
+        return []
+    asked = chain(unlike_piles(stretches), equal_stretches(stretches))
+    return [*islice((one for one in asked if one not in said and not _is_said(one, said)), 1)]
+
+
+def _is_said(problem: Problem, said: Sequence[Problem]) -> bool:
+    return problem.code == COPY and any(one.code == COPY for one in said)
 
 
 def _parted(canvass: Canvass, said: Sequence[Problem], parts: Callable[[Pile], Collection[Pile]]) -> Canvass | None:

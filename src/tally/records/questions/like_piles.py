@@ -50,14 +50,9 @@ def like_piles(canvass: Canvass) -> Iterator[Problem]:
 def _in_each_contest(canvass: Canvass, results: Sequence[ContestResult]) -> Iterator[Problem]:
     heaps: dict[tuple[int, ...], str] = {}
     for result in results:
-        known: dict[object, Pile] = {}
-        for pile in result.piles:
-            first = known.setdefault(pile.count.candidates, pile)
-            if first is not pile and is_odd(pile.count, len(result.piles)):
-                found = say("每个数都与 {first} 的相同；票少，也可能是巧合", first=first.name)
-                yield warning(COPY, pile.name, found, _BOTH_SHEETS)
+        yield from _equal_figures(result.piles, _BOTH_SHEETS)
         sheets = [pile for pile in result.piles if not pile.seen]
-        unlike = len(known) == len(result.piles)
+        unlike = len({pile.count.candidates for pile in result.piles}) == len(result.piles)
         once_more = chain(_called_a_sum(result), _counted_again(result), team_twice(result) if unlike else ())
         yield from [*_nearly_equal(result.piles)] or [*_not_typed_over(sheets)] or islice(once_more, 1)
         yield from _without_its_crosses(result.piles)
@@ -66,6 +61,24 @@ def _in_each_contest(canvass: Canvass, results: Sequence[ContestResult]) -> Iter
         yield from islice(chain(_edited(result), in_heaps), 1)
     if not any(one.code == "T883" for one in canvass.remarks):
         yield from islice(_column_again(results), 1)
+
+
+def equal_stretches(canvass: Canvass) -> Iterator[Problem]:
+    """Ask about a team between borders of a sheet whose figures are all another's (T322): one heap of papers was typed
+    twice, in whatever order."""
+    for result in () if any(one.code == COPY for one in canvass.remarks) else canvass.results:
+        piles = [one for one in result.piles if not is_distinct(canvass.election, one.name)]
+        yield from _equal_figures(piles, say("核对是不是同一摞票录了两遍；是两摞的，不用改"))
+
+
+def _equal_figures(piles: Sequence[Pile], remedy: Message) -> Iterator[Problem]:
+    known: dict[object, Pile] = {}
+    for pile in piles:
+        first = known.setdefault(pile.count.candidates, pile)
+        if first is not pile and is_odd(pile.count, len(piles)):
+            yield warning(
+                COPY, pile.name, say("每个数都与 {first} 的相同；票少，也可能是巧合", first=first.name), remedy
+            )
 
 
 def equal_piles(canvass: Canvass, result: ContestResult, said: Sequence[Problem]) -> Iterator[Message]:

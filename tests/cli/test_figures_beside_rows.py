@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from building import a_workbook
+from building import a_folder, a_workbook
 from running import Run, tally
 
 pytestmark = pytest.mark.long
@@ -102,3 +102,47 @@ def test_a_last_name_behind_a_gap(gap: int | None, asked: bool, turned: bool, tm
 def test_a_file_called_after_what_it_lacks(note: str, shown: bool, tmp_path: Path) -> None:
     run = tried(tmp_path, rows_with(), file=f"票（{note}）.xlsx")
     assert (f"“票（{note}）”" in run.account) == shown
+
+
+@pytest.mark.parametrize(("sheet", "said"), [("党委委员（部分）", True), ("第1页共2页", True), ("党委委员", False)])
+def test_a_sole_sheet_called_a_part(sheet: str, said: bool, tmp_path: Path) -> None:
+    a_workbook(tmp_path / "票.xlsx", {sheet: rows_with()})
+    assert ("计的只是" in tally("count", "票.xlsx", "--seats", 3, cwd=tmp_path).out) == said
+
+
+def test_a_note_below_the_furniture_of_a_form_is_shown(tmp_path: Path) -> None:
+    above = [[f"附件{at}"] for at in range(1, 13)]
+    assert "注：含列席人员3人" in tried(tmp_path, [*above, *rows_with(), ["注：含列席人员3人"]]).account
+
+
+@pytest.mark.parametrize(("by_hand", "asked"), [(3, True), (1, False)])
+def test_a_row_of_abstentions_counted_by_hand(by_hand: int, asked: bool, tmp_path: Path) -> None:
+    rows = [*rows_with(), [31, *"○○○×", ""], ["弃权", 0, 0, 0, 0, by_hand]]
+    assert ("T857" in tried(tmp_path, rows).err) == asked
+
+
+def test_names_under_their_numbers_are_no_notes(tmp_path: Path) -> None:
+    _, *rows = rows_with()
+    heads = [["票号", "候选人"], ["", *(f"{at}号\n{name}" for at, name in enumerate(PEOPLE, 1))]]
+    run = tried(tmp_path, [*heads, *rows], "--json")
+    assert (read(run), "T885" in run.out) == ((APPROVALS, []), False)
+
+
+def test_names_other_than_the_approved_are_not_read_as_approved(tmp_path: Path) -> None:
+    lists = ("、".join(name for name, sign in zip(PEOPLE, one, strict=True) if sign == "×") for one in MARKS)
+    rows = [["票号", "赞成以外的候选人"], *([at, names] for at, names in enumerate(lists, 1))]
+    a_workbook(a_folder(tmp_path, names=PEOPLE, present=30) / "票.xlsx", {"党委委员": rows})
+    run = tally("count", "票.xlsx", cwd=tmp_path)
+    assert (run.status, "T686" in run.err) == (1, True)
+
+
+def test_a_lone_one_beside_cells_that_approve_may_strike_out(tmp_path: Path) -> None:
+    head, *rows = rows_with()
+    ones = ([row[0], *(1 if sign == "×" else "" for sign in row[1:])] for row in rows)
+    assert 'typed = { "1" = "×" }' in tried(tmp_path, [head, *ones], "--legend", "L3").err
+
+
+def test_headings_that_were_sorted_below_the_ballots(tmp_path: Path) -> None:
+    head, *rows = rows_with()
+    run = tried(tmp_path, [*rows, head])
+    assert (run.status, "表头（第31行）的上面" in run.err) == (1, True)

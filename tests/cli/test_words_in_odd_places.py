@@ -62,3 +62,10 @@ def test_a_word_among_the_posts_under_the_names(post: str, heard: bool, tmp_path
     posts = ["职务", "书记", "副书记", post, "委员"]
     a_workbook(a_folder(tmp_path) / "ballots.xlsx", {"党委委员": [head, posts, *rows]})
     assert warned(tmp_path) == [("T885", "ballots.xlsx › 党委委员")] * heard
+
+
+@pytest.mark.parametrize(("empty", "heard"), [(2, True), (1, False)])
+def test_somebody_parked_below_the_list(empty: int, heard: bool, tmp_path: Path) -> None:
+    listed = [("姓名", "性别"), *((name, "男") for name in NAMES), *[()] * empty, ("钱夏至", "男")]
+    a_workbook(a_folder(tmp_path, seats=4) / "candidates.xlsx", {"党委委员": listed})
+    assert [code for code, _ in warned(tmp_path, "verify-margin")] == ["T281"] * heard

@@ -177,7 +177,9 @@ def _below(grid: Grid, headings: Headings, batch: Batch, void: npt.NDArray[np.bo
         # People add up after the rulings too; a mark in doubt is put before the scrutineers anyway.
         differ = (said < sums) | (said > sums + np.count_nonzero(batch.marks >= Mark.ILLEGIBLE, axis=1)[told])
         alike = 2 * int(np.count_nonzero(~differ & (said > 0))) > len(said)
-        if differ.any() and (alike or misplaced or 10 * int(np.abs(said - sums).sum()) <= int(said.sum())):
+        off = int(np.abs(said - sums).sum())
+        few = _WITHHELD.match(grid.text(row, 0)) and 10 * off <= batch.ballots  # of such small figures no share tells
+        if differ.any() and (alike or misplaced or few or 10 * off <= int(said.sum())):
             yield _problem(grid, [(row, headings.candidates[at]) for at in told[differ].tolist()])
         elif differ.any() and row < headings.row and _of_other_ballots(grid.row_texts(row)):
             yield not_added(grid.place(row))

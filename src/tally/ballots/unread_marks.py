@@ -51,6 +51,8 @@ def unread_marks(
     not_chosen = () if with_empty or told_apart else _NOT_CHOSEN
     unsure = {text: "" for text in texts if text in typed and text.upper() in not_chosen}
     unsure |= {text: "" for text in texts if text in _STROKES and "+" not in texts and not with_opposing}
+    if told_apart and with_empty and not with_opposing and {*map(typed.get, texts)} == {Mark.APPROVE}:
+        unsure = dict.fromkeys(texts, "")  # beside cells that approve by being empty, a lone 1 may well strike out
     if "0" in texts and Mark.APPROVE not in map(typed.get, texts) and "○" in legend.meanings:
         unsure["0"] = "○"
     # What programs write for a formula that they do not reckon; among many other results it is a link to an empty cell.

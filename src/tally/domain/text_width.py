@@ -70,7 +70,7 @@ def quoted(text: str) -> str:
     >>> quoted(" 废票：无 "), quoted("票" * 50)[-3:]
     ('废票：无', '票票…')
     """
-    bare = text.strip()
+    bare = " ".join(text.strip().splitlines())
     return bare if len(bare) <= _QUOTED else f"{bare[: _QUOTED - 1]}…"
 
 

@@ -57,11 +57,11 @@ def after_the_end(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
 
 
 def after_a_gap(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
-    """Warn where several empty rows part a list into two that could each be a committee's (T281). Leaders, who are
-    often set apart so, are fewer."""
+    """Warn where several empty rows part a list into two that could each be a committee's, or park somebody
+    below it (T281). Leaders, who are often set apart so, are three at most: above, or all three below."""
     for above, (before, row) in enumerate(pairwise(rows), 1) if len(rows) <= _OF_A_COMMITTEE else ():
         between = table.rows[before.number + 1 : row.number]
-        if len(between) > 1 and not any(map(any, between)) and min(above, len(rows) - above) > _LEADERS:
+        if len(between) > 1 and not any(map(any, between)) and above > _LEADERS != len(rows) - above:
             facts = {"name": quoted(row["name"]), "count": len(rows) - above}
             found = say("从“{name}”起的{count}人与上面隔着几个空行，像是另一张名单，也算作了候选人", **facts)
             remedy = say("是另一张名单的，移到别的工作表；不是的，删去空行")

@@ -31,6 +31,7 @@ from tally.ballots.guessing.people import (
 from tally.ballots.guessing.tables import from_their_numbers, has_votes_down, under_titles, votes_to_the_right
 from tally.ballots.heading_words import NEVER_READ, folded
 from tally.ballots.headings import more_than_a_name
+from tally.ballots.headings_astray import ballots_above
 from tally.ballots.layouts.arranging import cut, turned
 from tally.ballots.layouts.forms.margins import row_of_questions
 from tally.ballots.layouts.layout import WITHIN, kind_of
@@ -56,7 +57,8 @@ _TITLES = 5  # rows
 def guess_contests(grid: Grid) -> tuple[Contest, ...]:
     """Return the contests that a sheet seems to hold ballots of; their seats are as many as their candidates.
 
-    Raises `Problems` (T310) where there are more headings than any ballot has names, T330 where they hold posts.
+    Raises `Problems` (T310) where there are more headings than any ballot has names, T330 where they hold posts or
+    stand below the ballots.
     """
     if not grid.rows or not grid.columns:
         return ()
@@ -151,6 +153,7 @@ def _of_table(grid: Grid) -> tuple[Contest, ...]:
     if listed := _under_answers(grid):
         return contest_of(grid.sheet or grid.file, listed, exported=True)
     refuse(_with_their_posts(grid))
+    refuse(_under_the_ballots(grid))
     if _has_votes_across(grid) or has_votes_down(grid):
         return ()
     across = people_across(grid)
@@ -187,6 +190,15 @@ def _has_votes_across(grid: Grid) -> bool:
             people = [text for at, text in enumerate(heads) if grid.text(row + 1, at).isdecimal()]
             return 2 * sum(map(is_a_name, people)) > len(people)
     return False
+
+
+def _under_the_ballots(grid: Grid) -> list[Problem]:
+    """Refuse ballots whose headings were sorted to their end (T330): their 票号 would pass for candidates."""
+    last = grid.rows - 1
+    if not grid.text(0, 0).strip().isdecimal() or kind_of(grid.text(last, 0)) != "number":
+        return []
+    people = [at for at, text in enumerate(grid.row_texts(last)[:MOST_PEOPLE]) if is_likely_name(text.strip())]
+    return ballots_above(grid, last, 0, people) if people[1:] else []
 
 
 def _with_their_posts(grid: Grid) -> Iterator[Problem]:

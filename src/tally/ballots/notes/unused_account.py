@@ -16,6 +16,7 @@ from tally.names.titles import is_likely_name
 _SHOWN, _IN_A_LINE, _PLACES = 12, 4, 3  # texts, and places of one text
 _HEADING = say("表里另外写着这些，请过目；关系到票怎样算的，改好再计：")
 _AMISS = regex("[反错漏废]|对调|无效")  # 何陈反 is made like a name
+_A_SENTENCE = regex("^“(备?注|说明)|[，。；]|当选[为人：]")
 _ANOTHER_TIME = regex("[一二首]轮|上届|样表|范例")  # in a title
 _SIGNATURE, _A_NICKNAME = regex(r"[人员](?:[(（]签[字名][)）])?[:：]\s?(\w*)"), regex(r"[小老阿]\w|[甲乙丙丁]\w?")
 _FILLED_IN = regex(r"第?[\d一二三四五六七八九十]{1,3}(?=组)|[党纪]委|(?<=[人员][:：])\s?(\w{2,3})")
@@ -58,7 +59,7 @@ def account(unused: Iterable[Unused], *, whole: bool = False, heading: Message =
         (_is_usual(text, some[0]), 0 if some[0].first and nth < _IN_A_LINE else nth + 1, at, text)
         for at, some in enumerate(told)
         for nth, text in enumerate(
-            sorted(some[0].texts, key=lambda text: (_is_usual(text, some[0]), weight(text) < UNDOES))
+            sorted(some[0].texts, key=lambda text: (_is_usual(text, some[0]), *_telling_first(text, some[0])))
         )
         if whole
         or nth < _IN_A_LINE
@@ -83,6 +84,11 @@ def account(unused: Iterable[Unused], *, whole: bool = False, heading: Message =
         yield say("  另有{count}处，加 --verbose 看：{places}", count=len(rest), places=_called(rest))
     if bare := tuple(some[0].heading for some in alike.values() if not some[0].texts):
         yield say("  只列出表头的（时间、提交者一类）：{headings}", headings=bare[: None if whole else _SHOWN])
+
+
+def _telling_first(text: str, among: Unused) -> tuple[bool, bool]:
+    """Order what takes something back before a note or a sentence, and that before 附件3 and rows of figures."""
+    return weight(text) < UNDOES, among.heading is None and not among.sheet and not _A_SENTENCE.search(text)
 
 
 def _are_one_form(sheets: Sequence[Unused]) -> bool:

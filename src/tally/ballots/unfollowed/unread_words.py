@@ -125,10 +125,9 @@ def unread_words(
     def is_note(text: str) -> bool:
         if text in own or text in signed or text in PERSONAL or (in_heaps and folded(text) in SURE_TIMES):
             return False
-        if len(text.split()) > 1 and any(
-            "".join(text.split()) == who.key for one in contests for who in one.candidates
-        ):
-            return False  # a name of two characters, spaced to the width of three
+        bare = re.sub(r"^\d\d?号", "", "".join(text.split()))
+        if len(text.split()) > 1 and any(bare == who.key for one in contests for who in one.candidates):
+            return False  # a name of two characters spaced to the width of three, or one under its number
         gone = any(name in text for contest in contests for name in contest.withdrawn or ())
         of_both = len(contests) > len({pile.contest.id for pile in piles}) > 0 and re.search(_ON_BOTH, text)
         return (

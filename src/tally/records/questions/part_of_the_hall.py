@@ -26,6 +26,7 @@ _TEAMS = 5  # of which one alone may be there beside their sum
 _A_PART = regex("[组团箱村片点队]|支部|社区|选区")
 _SEVERAL = r"[两含]第?\w?组|前\w组"  # 两组, 含一组
 _NO_PART = regex(rf"{_SEVERAL}|[各全].|[复清重再初]点|主席团|([截到至止]|[上下]午)\w{{1,2}}点|\d点(?=[\d半钟前])")
+_SOME_OF_IT = regex(r"部分|[上下前后]半|[前后]\d+张|共[2-9]页|[主分]会场|[A-Za-z\d]号?箱|[(（][一二三四][)）]")
 _SHOWN = 6  # ranges
 _FEWEST, _SELDOM = 6, 8  # rows; halls of that size, of which at most one has no two ballots alike
 
@@ -113,9 +114,10 @@ def _by_team(number: str) -> tuple[str, int, str]:
 
 
 def _sole_team(piles: Sequence[Pile], folder: str) -> str:
-    """Return what the piles are called if all are one team's, by their names or by the `folder` that people are in."""
+    """Return what the piles are called if that, or the `folder` that people are in, names one team or one part."""
     teams = [teams_named(re.sub(_SEVERAL, "", pile.name)) for pile in piles]
     if piles and not any(teams) and len(teams_named(folder)) == 1:
         return f"“{folder}/{piles[0].name}”"
     alone = teams and len(teams[0]) == 1 and all(team == teams[0] for team in teams)
-    return f"“{piles[0].name}”" if alone else ""
+    part = len(piles) == 1 and _SOME_OF_IT.search(piles[0].name)
+    return f"“{piles[0].name}”" if alone or part else ""

@@ -24,7 +24,7 @@ _OF_NO_NAME = regex(  # these say what becomes of the question, of a ballot or o
 )
 _ABSTAINED = regex("弃权票?的?(候选人|姓名|名单|人[选员]?)?")
 _NEGATION = regex(
-    r"[不未没非勿掉×✗✘]|弃权|放弃|出局|除名|除了?[谁哪]|(?<!\d)0[=＝为是表示代]*(赞成|同意)|"
+    r"[不未没非勿掉×✗✘]|弃权|放弃|出局|除名|(赞成|同意|所选)的?[以之]外|除了?[谁哪]|(?<!\d)0[=＝为是表示代]*(赞成|同意)|"
     r"被差|差下|差额的|\b(not|no|un[a-z]+ed|abstain)\b|n't"
 )
 _INSTRUCTION = regex(

@@ -64,11 +64,13 @@ def _in_each_contest(canvass: Canvass, results: Sequence[ContestResult]) -> Iter
 
 
 def equal_stretches(canvass: Canvass) -> Iterator[Problem]:
-    """Ask about a team between borders of a sheet whose figures are all another's (T322): one heap of papers was typed
-    twice, in whatever order."""
+    """Ask about a team between borders of a sheet whose figures are all another's (T322), where a team can turn a
+    seat: one heap of papers was typed twice, in whatever order."""
     for result in () if any(one.code == COPY for one in canvass.remarks) else canvass.results:
         piles = [one for one in result.piles if not is_distinct(canvass.election, one.name)]
-        yield from _equal_figures(piles, say("核对是不是同一摞票录了两遍；是两摞的，不用改"))
+        most = max((one.count.valid for one in piles), default=0)
+        if result.count is not None and within_reach(result, votes_of(result.count), most):
+            yield from _equal_figures(piles, say("核对是不是同一摞票录了两遍；是两摞的，不用改"))
 
 
 def _equal_figures(piles: Sequence[Pile], remedy: Message) -> Iterator[Problem]:

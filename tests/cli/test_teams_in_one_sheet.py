@@ -68,3 +68,12 @@ def test_small_heaps_pasted_again_with_their_single_ballots(twice: bool, tmp_pat
     piles[1] = [kind for kind, size in zip(KINDS, (19, 3, 3, 1, 1, 1, 1, 1), strict=True) for _ in range(size)]
     piles[3] = piles[1 if twice else 3]
     assert ("可能是粘贴的" in counted(tmp_path, in_heaps(piles, numbered=False)).err) == twice
+
+
+@pytest.mark.parametrize("twice", [True, False])
+def test_a_sorted_team_pasted_again_ballot_by_ballot(twice: bool, tmp_path: Path) -> None:
+    piles = [sorted(pile, key=KINDS.index) for pile in teams()]
+    piles[1] = [kind for kind, size in zip(KINDS, (12, 9, 5, 4), strict=False) for _ in range(size)]
+    piles[2] = piles[1 if twice else 2]
+    rows = ([at, *one] for at, one in enumerate((one for pile in piles for one in pile), 1))
+    assert ("第61张起的30张，与" in counted(tmp_path, [["票号", *PEOPLE], *rows]).err) == twice

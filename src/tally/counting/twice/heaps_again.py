@@ -6,7 +6,7 @@ Honest teams sort alike, so the marks say nothing; the sizes do. Two counts of a
 
 from __future__ import annotations
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
 from itertools import groupby
 from math import prod
@@ -30,16 +30,25 @@ def heaps_again(piles: Sequence[Sequence[int]]) -> Iterator[Twice]:
     rows = [[(pattern, len([*heap])) for pattern, heap in groupby(pile)] for pile in piles]
     if sum(map(len, rows)) > _LOOKED_AT:
         return
+    places = Counter(pattern for own in rows for pattern, _ in own)
     earlier: dict[int, list[tuple[int, int]]] = defaultdict(list)
     for at, row, pattern in ((at, row, heap[0]) for at, own in enumerate(rows) for row, heap in enumerate(own)):
         for other, first in earlier[pattern]:
             source = rows[other][first : row if other == at else None]
             sizes = _shared(source, rows[at][row:])
-            places = sum(heap[0] == pattern for own in rows for heap in own)
-            if len(sizes) >= _FEWEST and _is_beyond_chance(sizes, places):
+            if len(sizes) >= _FEWEST and _is_beyond_chance(sizes, places[pattern]):
                 yield Twice((other, _ballots(rows[other][:first])), (at, _ballots(rows[at][:row])), sum(sizes))
                 return
         earlier[pattern].append((at, row))
+
+
+def lie_in_heaps(pile: Sequence[int]) -> bool:
+    """Whether ballots that have a row each were sorted first: at most every second one is unlike its neighbour.
+
+    >>> lie_in_heaps([1, 1, 1, 2, 2, 3]), lie_in_heaps([1, 2, 1, 1, 3, 2])
+    (True, False)
+    """
+    return 2 * sum(1 for _ in groupby(pile)) <= len(pile)
 
 
 def _shared(one: Sequence[tuple[int, int]], other: Sequence[tuple[int, int]]) -> list[int]:

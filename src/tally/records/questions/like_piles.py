@@ -17,7 +17,7 @@ from tally.counting.twice.counted_again import counted_again
 from tally.counting.twice.edited_copy import edited_copies, same_heaps, shared_heaps
 from tally.counting.twice.equal_figures import equal_at_an_end, is_odd, nearly_equal
 from tally.counting.twice.even_deal import TEAMS
-from tally.counting.twice.heaps_again import heaps_again
+from tally.counting.twice.heaps_again import heaps_again, lie_in_heaps
 from tally.counting.twice.piles_twice import is_distinct
 from tally.counting.twice.row_for_row import row_for_row
 from tally.counting.twice.rows_twice import COPY
@@ -239,19 +239,25 @@ def _same_rows(result: ContestResult, singly: Sequence[Pile]) -> Iterator[Proble
 
 
 def _pasted(canvass: Canvass, result: ContestResult) -> Iterator[Problem]:
-    """Ask about some rows with 张数 that stand once more, in their sheet or another."""
+    """Ask about some heaps that stand once more, in their sheet or another: rows with 张数, or ballots that were sorted
+    and then typed one by one."""
     singly = {one.name for one in typed_singly(canvass, result)}
-    untold = (one for one in result.piles if one.name not in singly and not is_told(one, canvass, ()))
-    piles = {one.name: order_of(one.marks).tolist() for one in untold if one.marks is not None}
+    untold = (one for one in result.piles if not is_told(one, canvass, ()))
+    orders = ((one.name, order_of(one.marks).tolist()) for one in untold if one.marks is not None)
+    piles = {name: order for name, order in orders if name not in singly or lie_in_heaps(order)}
     for twice in heaps_again([*piles.values()]):
+        name, other = ([*piles][at] for at, _ in (twice.second, twice.first))
+        where = {"second": twice.second[1] + 1, "count": twice.length, "other": other, "first": twice.first[1] + 1}
         found = say(
             "第{second}张起的{count}张，各行的符号和张数都与 {other} 第{first}张起的相同，很少这样巧：可能是粘贴的",
-            second=twice.second[1] + 1,
-            count=twice.length,
-            other=[*piles][twice.first[0]],
-            first=twice.first[1] + 1,
+            **where,
         )
-        yield warning(COPY, [*piles][twice.second[0]], found, _LOOK_AGAIN)
+        if name in singly:
+            found = say(
+                "第{second}张起的{count}张，与 {other} 第{first}张起的逐张相同，分过摞的票也很少这样巧：可能是粘贴的",
+                **where,
+            )
+        yield warning(COPY, name, found, _LOOK_AGAIN)
 
 
 def _same_in_all(results: Sequence[ContestResult], named: set[str]) -> Iterator[Problem]:

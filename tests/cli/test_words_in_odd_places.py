@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+import shlex
 from pathlib import Path
 from typing import Any
 
@@ -69,3 +71,10 @@ def test_somebody_parked_below_the_list(empty: int, heard: bool, tmp_path: Path)
     listed = [("姓名", "性别"), *((name, "男") for name in NAMES), *[()] * empty, ("钱夏至", "男")]
     a_workbook(a_folder(tmp_path, seats=4) / "candidates.xlsx", {"党委委员": listed})
     assert [code for code, _ in warned(tmp_path, "verify-margin")] == ["T281"] * heard
+
+
+def test_the_readme_of_a_new_folder_counts_the_files_that_are_there(tmp_path: Path) -> None:
+    a_workbook(tmp_path / "1号票箱 (新).xlsx", {"党委委员": ballot_rows(TEN)})
+    assert tally("init", "会", "--from", "1号票箱 (新).xlsx", "--seats", 3, cwd=tmp_path).status == 0
+    [command] = re.findall("`tally (count .*?)`", (tmp_path / "会" / "README.md").read_text(encoding="utf-8"))
+    assert ("T885", "README.md") not in warned(tmp_path / "会", *shlex.split(command))

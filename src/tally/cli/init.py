@@ -103,6 +103,7 @@ def command(
         legend=found.legend if found else legend or "L1",
         typed=own_signs,
         several_files=found is not None and found.in_piles,
+        ballots=tuple(str(replace(one, file=Path(named[one.file]))) for one in (found.files if found else ())),
     )
     rulings, behind = _rulings(copies.values()), []
     if found:

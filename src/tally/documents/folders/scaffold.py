@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING
 
 from tally.documents.entries.ballot_sheets import sheet_title
 from tally.documents.templates import environment
+from tally.domain.command_line import argument
 from tally.domain.election import Contest
 from tally.domain.frozen import frozen
 from tally.domain.message import Translate, say
@@ -51,6 +52,7 @@ class NewElection:
     typed: tuple[tuple[str, str], ...] = ()
     several_files: bool = False
     from_rows: bool = False  # nobody said how many are `present`: it is the number of ballots typed
+    ballots: tuple[str, ...] = ()  # the files, or their sheets, as a count in the folder is given them
 
     @property
     def listed(self) -> bool:
@@ -98,6 +100,7 @@ def scaffold(election: NewElection, translate: Translate = str) -> Mapping[str, 
         "election": election,
         "as_listed": election.listed or english,  # surname strokes are of Chinese names
         "contests": contests,
+        "files": " ".join(map(argument, election.ballots)) or "ballots.xlsx",
         "offices": [contest.office for contest in election.contests],
     }
     return {

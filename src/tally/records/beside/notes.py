@@ -80,6 +80,7 @@ def _added_to_the_readme(record: Mapping[str, Any], folder: Path, elected: Seque
     return [
         line
         for line in lines
+        if "`tally count" not in line  # the program's own, in which a file may be called 1号票箱
         if is_against(line, elected) or (_A_NUMBER.search(line) and any(word in line for word in ("票", *names)))
     ]
 

@@ -160,12 +160,20 @@ def test_columns_count_as_sheets_do_in_any_files_blocks_and_batches(
         for row in rows:
             piles.setdefault(chance.randrange(files), []).append(row)
         paths = [str(columns(folder / "town" / f"{at}" / "党委委员.parquet", piles[at], codes, group)) for at in piles]
-        table = count_election(election, paths)[1]
+        table = unasked(count_election(election, paths)[1])
         for other in everywhere(election, chance.sample(paths, len(paths)), processes, dask):
-            assert canonical(other) == canonical(table)
+            assert canonical(unasked(other)) == canonical(table)
         for record in (sheet, table):
             record["contests"][0]["ballots"].pop("signs_folded")  # codes fold nothing
         assert bare(table) == bare(sheet)
+
+
+def unasked(record: dict[str, Any]) -> dict[str, Any]:
+    """Return a record without the question whose √ it is, which goes by how often a file, or a stretch of it, has one:
+    stretches are short only in this process, and `bare` leaves that question out of the sheet's record too."""
+    asked = [problem for problem in record["problems"] if problem["code"] in ("T681", "T809")]
+    kept = [problem for problem in record["problems"] if problem not in asked]
+    return {key: value for key, value in {**record, "problems": kept}.items() if key != "check_code"}
 
 
 def columns(path: Path, rows: list[list[str]], codes: bool, group: int) -> Path:

@@ -40,6 +40,7 @@ SIGN = st.sampled_from(["○", "○", "×", "", "O", "？", "√"])
 WRITTEN = st.one_of(st.just(("", "")), st.tuples(st.sampled_from(["戊五", "己六", "甲一"]), st.sampled_from(["○", ""])))
 BALLOT = st.tuples(st.tuples(SIGN, SIGN, SIGN, SIGN), WRITTEN, st.sampled_from(["", "", "", "破损"]))
 BALLOTS = st.lists(BALLOT, min_size=1, max_size=24)
+WHOSE_SIGN = ("T681", "T809")
 CODES = {"○": 1, "O": 1, "×": 2, "": 0, "？": 3}
 
 
@@ -161,19 +162,30 @@ def test_columns_count_as_sheets_do_in_any_files_blocks_and_batches(
             piles.setdefault(chance.randrange(files), []).append(row)
         paths = [str(columns(folder / "town" / f"{at}" / "党委委员.parquet", piles[at], codes, group)) for at in piles]
         table = unasked(count_election(election, paths)[1])
+        small.undo()  # other processes never had the short stretches
+        whole = count_election(election, paths)[1]
+        assert canonical(unasked(whole)) == canonical(table)
         for other in everywhere(election, chance.sample(paths, len(paths)), processes, dask):
-            assert canonical(unasked(other)) == canonical(table)
+            assert canonical(other) == canonical(whole)
+        texts = [str(csv(Path(path).with_suffix(".csv"), piles[at])) for path, at in zip(paths, piles, strict=True)]
+        assert asked_of(whole) == asked_of(count_election(election, texts)[1])
         for record in (sheet, table):
             record["contests"][0]["ballots"].pop("signs_folded")  # codes fold nothing
         assert bare(table) == bare(sheet)
 
 
 def unasked(record: dict[str, Any]) -> dict[str, Any]:
-    """Return a record without the question whose √ it is, which goes by how often a file, or a stretch of it, has one:
-    stretches are short only in this process, and `bare` leaves that question out of the sheet's record too."""
-    asked = [problem for problem in record["problems"] if problem["code"] in ("T681", "T809")]
-    kept = [problem for problem in record["problems"] if problem not in asked]
+    """Return a record without the question whose √ it is, which goes by how often a file, or a stretch of it, has one.
+    It is compared where files and stretches are the same: see `asked_of`."""
+    kept = [problem for problem in record["problems"] if problem["code"] not in WHOSE_SIGN]
     return {key: value for key, value in {**record, "problems": kept}.items() if key != "check_code"}
+
+
+def asked_of(record: dict[str, Any]) -> list[tuple[str, str]]:
+    """Return those questions, each with the folder of its file."""
+    return sorted(
+        (one["place"].partition("/")[0], one["found"]) for one in record["problems"] if one["code"] in WHOSE_SIGN
+    )
 
 
 def columns(path: Path, rows: list[list[str]], codes: bool, group: int) -> Path:

@@ -20,7 +20,7 @@ CORRECTED = ("○○×○",) * 6 + ("○○○×",) * 3 + ("×○○_",)  # elec
 def warned(folder: Path, *command: str) -> list[tuple[str, str]]:
     run = tally(*(command or ("count", "ballots.xlsx")), cwd=folder)
     assert run.status == 0
-    return [(*line.split(maxsplit=2)[1:],) for line in run.err.splitlines() if line.startswith("注意 T")]  # type: ignore[misc]
+    return re.findall(r"(?m)^注意 (T\d+) +(.*)", run.err)
 
 
 @pytest.mark.parametrize(

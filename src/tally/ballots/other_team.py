@@ -21,6 +21,8 @@ A_PLACE = "村|社区|片区?|代表团|支部|总支|会场|票箱"  # how a pa
 ANOTHER_BOX = regex("流动|票箱|分会场|补投")
 _TYPE_THEM = say("这些票还没有录入的，接到录入表的末尾；已经录入的，不用改")
 _STRETCH = r"(?<![-\d])(\d{1,5})号?[-－—–~～至到](\d{1,5})(?![-\d日])号?"
+_A_SIZE = r"[(（]共?([2-9]\d|[1-9]\d\d)[份票]?[)）]"  # smaller ones number copies, longer ones are days
+_NEAR = 5  # a number is that of the ballots where no more than one in so many lacks
 _TEAM = regex(
     r"第?([一二三四五六七八九十]|(?<!\d)\d{3}|\d{1,2})号?(?:计票|监票)?(?:小)?(组(?!织)|代表团|票箱|箱|计票点)"
 )
@@ -82,8 +84,15 @@ def not_added(where: str) -> Problem:
 
 
 def short_of_its_name(grid: Grid, piles: Sequence[Batch]) -> Iterator[Problem]:
-    """Warn where a file or sheet is called after a stretch of 票号 that its ballots begin and do not end (T857)."""
-    named = (re.search(_STRETCH, name) for name in (grid.sheet, PurePosixPath(grid.file).stem))
+    """Warn where a file or sheet is called after a stretch of 票号 that its ballots begin and do not end, or
+    after a number in brackets that they nearly reach (T857)."""
+    names = (grid.sheet, PurePosixPath(grid.file).stem)
+    sizes = (re.search(_A_SIZE, name) for name in names) if len(piles) == 1 else ()
+    for size in [one for one in sizes if one and 0 < _NEAR * (int(one[1]) - piles[0].ballots) <= int(one[1])][:1]:
+        found = say("名称里写着“{text}”，录入的是{count}张", text=size[0], count=piles[0].ballots)
+        yield warning("T857", grid.place(), found, say("对照选票查找漏录的票，核对实到人数和收回张数"))
+        return
+    named = (re.search(_STRETCH, name) for name in names)
     for said in [*filter(None, named)][:1]:
         first, last = int(said[1]), int(said[2])
         for pile in piles:

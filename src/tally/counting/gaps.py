@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from itertools import accumulate, pairwise
+
+import numpy as np
 
 from tally.ballots.ballot_numbers import WITHHELD
 from tally.counting.seen_numbers import Numbers
@@ -13,6 +15,8 @@ from tally.domain.regex import regex
 MOST_IN_A_ROW = 3  # numbers that are told one by one
 _OF_A_TEAM = regex(r"^\w\W?$|[\d组团箱]")  # before a number; the ballots that lack may then be another team's
 LAST_DIGITS = regex(r"(?s)(.*?)(\d{1,9})号?")
+_LETTER = "(-?[A-Za-z甲乙丙丁])"
+_LETTER_LAST, _LETTER_FIRST = regex(rf"(\d{{1,9}}){_LETTER}"), regex(f"^{_LETTER}(.*)")
 _NOTED = regex(r"(\d{1,9})(?:\([^\d组团]+\)|×\d{1,4})")  # 41（流动）, 60×6
 _OF_CANDIDATES = regex(WITHHELD)  # the figures in 差8、9号 number no ballots
 _A_BUNDLE, _HUNDRED = 10, 100
@@ -28,7 +32,6 @@ def gaps(parts: Iterable[Numbers], lacking: int, *, to_the_end: bool = False, mo
     Stretches longer than the ballots `lacking` are nobody's: teams number from 101 and from 201. A few `more`
     are told where no team would begin behind them: then some ballots have numbers beyond the last, or are there twice.
 
-    >>> import numpy as np
     >>> gaps([Numbers.of(np.array([2, 3, 5, 101, 103, 104]))], 3)
     ['1', '4', '102']
     >>> gaps([Numbers.of(np.array([1, 2, 8]))], 5)
@@ -39,6 +42,8 @@ def gaps(parts: Iterable[Numbers], lacking: int, *, to_the_end: bool = False, mo
     ['A-2']
     >>> gaps([Numbers.of(np.zeros(0, dtype=np.int64), ["DW-002", "DW-003"])], 2, to_the_end=True)
     ['DW-001', 'DW-004']
+    >>> gaps([Numbers.of(np.zeros(0, dtype=np.int64), ["001-A", "003-A", "001-B"])], 1)
+    ['002-A']
     >>> gaps([Numbers.of(np.array([1, 3, 5]), ["*2", "*4"])], 1)
     []
     >>> gaps([Numbers.of(np.array([1, 3, 4, 6]), ["F2", "F5", "7×3"])], 3)
@@ -49,6 +54,9 @@ def gaps(parts: Iterable[Numbers], lacking: int, *, to_the_end: bool = False, mo
     []
     """
     parts = [*parts]
+    if lettered := _letters_first(parts):
+        found = gaps(lettered, lacking, to_the_end=to_the_end, more=more)
+        return [_LETTER_FIRST.sub(r"\2\1", number) for number in found]
     runs, widths = _by_prefix(parts)
     firsts = {int(starts.min()) for starts, _ in (part.runs for part in parts) if len(starts)}
     between: list[tuple[str, range]] = []
@@ -69,7 +77,7 @@ def gaps(parts: Iterable[Numbers], lacking: int, *, to_the_end: bool = False, mo
     if to_the_end and left > 0 and len(used) == 1 and (few or not _OF_A_TEAM.search(used[0])):
         last = max(stop for _, stop in runs[used[0]])
         between.append((used[0], range(last, last + left)))
-    found: list[str] = []
+    found = []
     for prefix, whole in between:
         first = whole[-(whole[-1] % _HUNDRED) :]  # 201 and 202, where a team begins at 203
         gap = first if len(whole) > lacking and whole.start > 1 and len(first) <= MOST_IN_A_ROW else whole
@@ -79,6 +87,14 @@ def gaps(parts: Iterable[Numbers], lacking: int, *, to_the_end: bool = False, mo
             stretch = f"{prefix}{gap[0]:{form}}–{gap[-1]:{form}}"
             found += [stretch] if len(gap) > MOST_IN_A_ROW else [f"{prefix}{at:{form}}" for at in gap]
     return found
+
+
+def _letters_first(parts: Sequence[Numbers]) -> list[Numbers]:
+    """Return 票号 that all end with their team's letter (001-A) with that before them; nothing of any others."""
+    if not all(len(part.texts) == part.size and all(map(_LETTER_LAST.fullmatch, part.texts)) for part in parts):
+        return []
+    turned = ([_LETTER_LAST.sub(r"\2\1", text) for text in part.texts] for part in parts)
+    return [Numbers.of(np.zeros(0, dtype=np.int64), texts) for texts in turned if texts]
 
 
 def overlaps(parts: Iterable[Numbers]) -> list[str]:

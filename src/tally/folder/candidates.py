@@ -25,6 +25,7 @@ from tally.folder.odd_rows import (
     after_the_end,
     headed_again,
     listed_twice,
+    not_printed,
     odd_rows,
     specimens,
     spelt_twice,
@@ -124,7 +125,7 @@ def read_candidates(table: Table, leaders: Sequence[str] = (), kind: Kind = Kind
     problems += (*out_of_line(table, rows, said), *struck_numbers(table, rows, said))
     problems += [*listed_twice(table, rows)] or spelt_twice(table, rows)
     unsaid = [row for row in rows if row.number not in said]
-    problems += [*odd_rows(table, unsaid)] or specimens(table, unsaid)
+    problems += [*odd_rows(table, unsaid)] or [*specimens(table, unsaid)] or not_printed(table, unsaid)
     problems += (
         () if said else [*headed_again(table, rows)] or [*after_the_end(table, rows)] or after_a_gap(table, rows)
     )
@@ -189,9 +190,13 @@ def _proposed_for_the_other(table: Table, rows: Sequence[Row], kind: Kind) -> It
     for row in rows if kind in _OTHER_BODY else ():
         both = any(holds_office(row[key], "书记", Kind.JW) for key in ("post", "position"))
         remedy = say("只是另一种选票的候选人，移到那张名单；两种都是的，不用改")
-        notes = (note for note in (row["remark"], normalise(row["name"]).note) if _OTHER_BODY[kind].fullmatch(note))
-        if (note := next((note for note in notes if "候选人" in note), "")) and not both:
-            found = say("{name}的备注写着“{remark}”，名单上仍算候选人", name=row["name"], remark=note)
+        name = normalise(row["name"])
+        behind = name.note
+        notes = [note for note in (row["remark"], behind) if _OTHER_BODY[kind].fullmatch(note)]
+        namesakes = behind in notes and sum(one["name"].startswith(name.key) for one in rows) > 1
+        bracketed = "" if namesakes or behind in row["position"] else behind  # else it says where somebody works
+        if (note := next((note for note in notes if "候选人" in note or note == bracketed), "")) and not both:
+            found = say("{name}的备注写着“{remark}”，名单上仍算候选人", name=name.written, remark=note)
             yield warning("T281", table.place(row.number, row.columns["name"]), found, remedy)
         elif (
             _OTHER_POST[kind].fullmatch(re.sub("[(（][专兼]职[)）]", "", row["post"]))

@@ -69,6 +69,17 @@ def after_a_gap(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
             return
 
 
+def not_printed(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
+    """Warn of the people outside a list's print area (T281): the list that was approved and signed lacks them. An area
+    that holds half of them or fewer was set for one page, or for something else."""
+    outside = [row for row in rows if not any(row.number in printed for printed in table.printed)]
+    if 0 < 2 * len(outside) < len(rows):
+        names = quoted("、".join(row["name"] for row in outside))
+        found = say("{names}在打印区域以外：印出来的名单上没有，却算作了候选人", names=names)
+        remedy = say("不是候选人的，删去那几行；是的，取消打印区域（页面布局 › 打印区域）")
+        yield warning("T281", table.place(outside[0].number, outside[0].columns["name"]), found, remedy)
+
+
 def listed_twice(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
     """Warn of two names with one number of an identity card (T281); the number itself is never shown."""
     known: dict[str, Row] = {}

@@ -118,6 +118,7 @@ class Table:
     merged: tuple[Area, ...] = ()
     margins: tuple[str, ...] = ()  # the words of its pages' headers and footers
     visible: bool = True
+    printed: tuple[range, ...] = ()  # the rows of its print area, where it has one
 
     def merged_down(self, column: int, first_row: int) -> dict[int, str]:
         """Return by row what the cells of a column show that are merged with one above, from `first_row` on."""

@@ -21,6 +21,7 @@ from tally.sheets.grid import Grid
 
 _NEAR = 4  # cells behind or below a name
 _LEADERS = 3  # a secretary and two deputies may stand first
+_GENDERS = ("男", "女")
 _BY_STROKES = regex("(?<![不未没非])[按以依]照?姓[氏名]笔[画划]")
 
 
@@ -47,6 +48,27 @@ def misplaced_names(grid: Grid, contest: Contest) -> Iterator[Problem]:
                 position=position,
                 other=owners[position].name,
             )
+            yield warning("T219", where, found, say("对照选票，看姓名是不是单独排过序、粘贴错了行；没有错的不用改"))
+            return
+
+
+def of_other_gender(grid: Grid, contest: Contest) -> Iterator[Problem]:
+    """Warn where a man of the list has 女 beside or below his name and a woman 男 (T219). One alone is a slip there."""
+    people = {who.key: who for who in contest.candidates if who.gender in _GENDERS}
+    if not people or "女" not in grid.texts:
+        return
+    named = grid.told(lambda text: len(text) <= LONGEST and name_key(text) in people)
+    cells = np.argwhere(named[grid.codes])[: 4 * len(people)].tolist()
+    for down, right in ((0, 1), (1, 0)):
+        astray: dict[str, tuple[str, str]] = {}
+        for column, row in cells:
+            who = people[name_key(grid.text(row, column))]
+            near = (grid.text(row + down * step, column + right * step) for step in range(1, _NEAR + 1))
+            if (said := next((text for text in near if text in _GENDERS), who.gender)) != who.gender:
+                astray.setdefault(said, (grid.place(row, column), who.name))
+        if len(astray) == len(_GENDERS):
+            (where, man), (_, woman) = astray["女"], astray["男"]
+            found = say("{man}的旁边写着“女”，{woman}的写着“男”，与名单相反；票照姓名计入了", man=man, woman=woman)
             yield warning("T219", where, found, say("对照选票，看姓名是不是单独排过序、粘贴错了行；没有错的不用改"))
             return
 

@@ -22,6 +22,7 @@ from tally.ballots.doubts.misplaced_names import (
     misplaced_names,
     not_by_strokes,
     numbered_otherwise,
+    of_other_gender,
     two_names,
 )
 from tally.ballots.doubts.passed_over import of_another_committee, passed_over
@@ -169,7 +170,9 @@ def _names(
     election, grid, parts = sheet.election, sheet.grid, sheet.parts
     if not (sheet.skip or sheet.exported):
         yield from stray_names(grid, of_the_file, election.contests, figures=not piles, said=said)
-    yield from (one for part in parts for one in misplaced_names(grid, part.contest))
+    yield from (
+        one for part in parts for one in [*misplaced_names(grid, part.contest)] or of_other_gender(grid, part.contest)
+    )
     yield from (one for pile in piles if pile.across for one in numbered_otherwise(grid, pile.contest))
     headed = [part for part in parts if part.layout not in ("names", "exceptions", "long", "ranked")]
     yield from (one for part in headed for one in two_names(grid, part.contest))

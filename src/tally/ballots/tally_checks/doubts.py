@@ -3,9 +3,12 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 
+import numpy as np
+
+from tally.ballots.layouts.layout import keys_of
 from tally.ballots.layouts.tallies.team_names import is_sum
 from tally.ballots.singled_out import names_put_out
 from tally.ballots.tally_checks.summary import cells_by_place
@@ -14,6 +17,7 @@ from tally.domain.count import Tallied
 from tally.domain.election import Contest
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
+from tally.names.normalise import find_person
 from tally.sheets.grid import Grid
 from tally.sheets.looks.colours import unstressed
 
@@ -42,6 +46,7 @@ def tally_doubts(grid: Grid, piles: Sequence[Tallied], contests: Sequence[Contes
         yield from _coloured(grid, _figures_by_person(grid, piles))
         yield from (one for contest in contests for one in _greyed_names(grid, piles, contest))
         teams = [pile for pile in piles if not is_sum(pile.team)] or piles  # their sum is only compared
+        yield from (one for contest in contests for one in _other_winners(grid, teams, contest))
         yield from figures_worked_out(grid, _figures_by_person(grid, teams), file) if grid.formulas else ()
 
 
@@ -50,6 +55,33 @@ def _greyed_names(grid: Grid, piles: Sequence[Tallied], contest: Contest) -> Ite
     if grid.colours and (own := [pile.count.candidates for pile in piles if pile.contest == contest.id]):
         votes = [sum(one.approve for one in figures) for figures in zip(*own, strict=True)]
         yield from names_put_out(grid, contest, sorted(range(len(votes)), key=lambda who: -votes[who])[contest.seats :])
+
+
+def _other_winners(grid: Grid, piles: Sequence[Tallied], contest: Contest) -> Iterator[Problem]:
+    """Warn where as many names are dressed alike as there are seats, and they are not those ahead (T882). The first
+    rows may be coloured before anybody has votes."""
+    own = [pile.count.candidates for pile in piles if pile.contest == contest.id]
+    keys = keys_of(contest)
+    named = grid.told(lambda text: find_person(text, keys) is not None) if own and grid.colours else grid.among([])
+    cells = {
+        find_person(grid.text(row, at), keys) or 0: (row, at) for at, row in np.argwhere(named[grid.codes]).tolist()
+    }
+    votes = [sum(one.approve for one in figures) for figures in zip(*own, strict=True)]
+    dresses = {who: grid.colours.get(cells[who]) for who in sorted(cells, key=cells.__getitem__)}
+    for dress in dict.fromkeys(filter(None, dresses.values())) if len(cells) == len(votes) > contest.seats > 2 else ():
+        chosen = [who for who in dresses if dresses[who] == dress]
+        if len(chosen) == contest.seats and chosen != [*dresses][: contest.seats] and not _are_stripes(dresses):
+            last, first = min(chosen, key=votes.__getitem__), max({*dresses} - {*chosen}, key=votes.__getitem__)
+            if votes[last] < votes[first]:
+                names = {"name": contest.candidates[last].name, "other": contest.candidates[first].name}
+                found = say("颜色像是标出了当选的人，其中有{name}；票数却是{other}的多", **names)
+                yield warning("T882", grid.place(*cells[last]), found, say("对照签了字的计票单，改正抄错的数"))
+                return
+
+
+def _are_stripes(dresses: Mapping[int, object]) -> bool:
+    worn = [*dresses.values()]
+    return worn[2:] == worn[:-2]
 
 
 def _figures_by_person(grid: Grid, piles: Sequence[Tallied]) -> list[list[Cell]]:

@@ -87,6 +87,7 @@ _ON_BOTH = r"\d号[^。]{0,30}(两[种类]|党委.{0,4}纪委)[^。，,]{0,8}(?<
 _IF_NONE = r"[如若]?(没有|无)的?，?[请则可]?(填写?\W?无\W?|不填|留空|跳过)"  # what a form tells its electors
 _A_CHECK_LIST = "票号 是否已?(抽查|复核|核对|录入)"
 _SIGNED = r"(录入|复核|核对|总?[监计唱]票)[人员][:：]? \w{2,3}"
+_LETTERED, _SELDOM = regex(r"[A-Za-z]{1,2}-?(\d{1,9})"), 5  # ballots for each such 票号
 _OF_A_ROSTER = ("身份证", "住址", "家庭住址")  # headings; the screen may be the hall's
 _OF_THE_VOTE = "票|选|录|[迟未]到|列席|预备"
 OTHER_PAPERS = "[议日流]程|名[册单]|签到|主持|办法|须知|座[位次]|简[历介]|分工"  # sheets that have words of their own
@@ -222,8 +223,19 @@ def _within_numbers(tables: Sequence[Grid], piles: Sequence[Pile]) -> dict[Cell,
                     or re.search(_AFTER_A_NUMBER, str(number_key(text)))
                 ):
                     found[table.cell_of(row, column)] = text
-            found |= {table.cell_of(row, column): odd[row] for row in _with_more_words(odd, len(numbers))}
+            told = (*_with_more_words(odd, len(numbers)), *_lettered(odd, numbers))
+            found |= {table.cell_of(row, column): odd[row] for row in told}
     return found
+
+
+def _lettered(odd: Mapping[int, str], numbers: Sequence[str]) -> list[int]:
+    """Return the rows of the few 票号 that have a letter before a number of the plain series: F10 between 9 and 11.
+    Another box has numbers of its own, or goes on behind the last."""
+    if _SELDOM * len(odd) > len(numbers):
+        return []
+    plain = {int(text) for text in numbers if text.isdecimal() and len(text) < 10}
+    own = {row: int(said[1]) for row, text in odd.items() if (said := _LETTERED.fullmatch(text))}
+    return [*own] if own and plain.isdisjoint(own.values()) and min(own.values()) < max(plain, default=0) else []
 
 
 def _with_more_words(numbers: Mapping[int, str], ballots: int) -> list[int]:

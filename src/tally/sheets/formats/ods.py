@@ -19,6 +19,7 @@ from tally.sheets.formats.ods_sheet import MOST_COLUMNS, Row, Sheet, put_cell, p
 from tally.sheets.formats.ods_styles import Styles
 from tally.sheets.formats.stored import StoredSheet
 from tally.sheets.looks.page_margins import LONGEST
+from tally.sheets.looks.print_area import printed_rows
 from tally.sheets.markup.archive import BROKEN, SAVE_AGAIN, Archive
 from tally.sheets.markup.package import MOST_SHEETS, NO_SHEETS
 from tally.sheets.markup.sheet_scan import CHUNK
@@ -137,6 +138,7 @@ class _Content:
             visible = not self._styles.hides(attributes)
             self._sheet = Sheet(self._shown, attributes.get("table:name", ""), visible)
             self._sheet.scan.margins = self._pages.get(self._styles.page(attributes), [])[:_MOST_LINES]
+            self._sheet.scan.printed = printed_rows(attributes.get("table:print-ranges", ""))
         elif name == "style:master-page":
             self._margins = self._pages[attributes.get("style:name", "")] = []
         elif name == "text:p" and self._margins is not None:

@@ -104,6 +104,7 @@ def table_as_seen(file: str, sheet: str, rows: tuple[tuple[str, ...], ...], scan
             scan.colours,
             (*scan.merged,),
             (*scan.margins,),
+            printed=scan.printed,
         )
     from tally.sheets.grid import grid_of_rows
 
@@ -120,4 +121,5 @@ def table_as_seen(file: str, sheet: str, rows: tuple[tuple[str, ...], ...], scan
         unstressed(grid.colours),
         grid.merged,
         grid.margins,
+        printed=scan.printed,
     )

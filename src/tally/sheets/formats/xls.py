@@ -94,7 +94,7 @@ def _sheet(sheet: Sheet, records: _Records, looks: list[Look], dresses: dict[int
     conditions = [one for where, rule in records.rules for one in condition_of(where, rule, sheet.book)]
     scan = Scan(rows=sheet.nrows, columns=sheet.ncols, formulas=len(formulas), conditions=conditions)
     scan.looks, scan.comments = cells_of(sheet, looks), comments_of(sheet)
-    scan.colours, scan.margins = colours_of(sheet, dresses), records.margins
+    scan.colours, scan.margins, scan.printed = colours_of(sheet, dresses), records.margins, _printed(sheet)
     scan.shapes, scan.noughts_hidden, rows = records.shapes, not sheet.show_zero_values, []
     for row in range(sheet.nrows):
         if not sheet.row_len(row):  # one cell far below makes thousands of these
@@ -112,6 +112,15 @@ def _sheet(sheet: Sheet, records: _Records, looks: list[Look], dresses: dict[int
     narrow = (at for at, column in sheet.colinfo_map.items() if column.hidden or column.width < 128)  # half a letter
     scan.hidden_columns.update(narrow)
     return StoredSheet(sheet.name, rows, scan, sheet.visibility == 0)
+
+
+def _printed(sheet: Sheet) -> tuple[range, ...]:
+    """Return the rows of a sheet's print area, none where it is no plain range."""
+    from xlrd.formula import oREF
+
+    name = sheet.book.name_and_scope_map.get(("print_area", sheet.number))
+    areas = name.result.value if name and name.result and name.result.kind == oREF else None
+    return tuple(range(area.rowxlo, area.rowxhi) for area in areas or ())
 
 
 def _text(kind: int, value: object, datemode: int) -> str:

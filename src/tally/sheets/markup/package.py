@@ -15,6 +15,7 @@ from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error, place
 from tally.domain.regex import regex
+from tally.sheets.looks.print_area import printed_rows
 from tally.sheets.looks.styles import Colours, Looks, read_styles, rich_texts
 from tally.sheets.markup.archive import (
     ALIKE,
@@ -46,6 +47,7 @@ NO_SHEETS = (
 )
 MOST_TEXT = 1 << 30  # bytes of all cells of a sheet
 _SHEET = regex(rb"<(?:[\w.-]+:)?sheet\s")
+_PRINT_AREA = "_xlnm.Print_Area"
 _MANUAL = regex(rb"calcMode=.manual")
 
 T = TypeVar("T")
@@ -53,11 +55,12 @@ T = TypeVar("T")
 
 @frozen
 class SheetPart:
-    """A worksheet: its name, where its XML stands, whether users see it."""
+    """A worksheet: its name, where its XML stands, whether users see it, its print area as the file has it."""
 
     name: str
     part: str
     visible: bool
+    print_area: str = ""
 
 
 class Package(Archive):
@@ -114,6 +117,7 @@ class Package(Archive):
         scan.manual, prompts, scan.comments = self._manual, scan.comments, {}
         self.add_notes(sheet.part, scan)
         scan.comments = prompts | scan.comments
+        scan.printed = printed_rows(sheet.print_area) if sheet.print_area else ()
         return scan
 
     def shell(self, sheet: SheetPart) -> bytes:
@@ -202,17 +206,18 @@ class Package(Archive):
 
     def _read_sheets(self, targets: Mapping[str, str]) -> tuple[SheetPart, ...]:
         listed = sum(1 for _ in islice(_SHEET.finditer(self.small(self._main)), MOST_SHEETS + 1))
+        elements = [*self._elements(self._main)] if listed <= MOST_SHEETS else []
+        areas = {one.get("localSheetId"): one.text or "" for one in elements if one.get("name") == _PRINT_AREA}
         sheets = []
-        for element in self._elements(self._main) if listed <= MOST_SHEETS else ():
-            if _local(element.tag) != "sheet":
-                continue
+        for at, element in enumerate(one for one in elements if _local(one.tag) == "sheet"):
             relation_id = next((value for key, value in element.attrib.items() if _local(key) == "id"), "")
             part = targets.get(relation_id)
             if part is None:
                 continue
             if part not in self.names:
                 raise self.damaged(element.get("name", part))
-            sheets.append(SheetPart(element.get("name", ""), part, element.get("state", "visible") == "visible"))
+            visible = element.get("state", "visible") == "visible"
+            sheets.append(SheetPart(element.get("name", ""), part, visible, areas.get(str(at), "")))
         if not sheets:
             raise self.refuse("T304", *NO_SHEETS)
         if len({sheet.part for sheet in sheets}) < len(sheets):  # as many times the work as names, and no more ballots

@@ -75,7 +75,7 @@ class Scan:
     `drawn` are cells whose formula takes a random number; `manual` is whether formulas wait to be recalculated,
     `linked` whether some take their values from another workbook; `resorted` is the range that was sorted last,
     `filtered` those under filter buttons, which sort them and nothing else; `noughts_hidden` is whether it is set
-    to show a cell with 0 as empty."""
+    to show a cell with 0 as empty; `printed` are the rows of its print area, where it has one."""
 
     flaws: dict[tuple[int, int], Flaw] = field(default_factory=dict)
     looks: Cells = field(default_factory=dict)
@@ -101,6 +101,7 @@ class Scan:
     noughts_hidden: bool = False
     resorted: Area | None = None
     filtered: list[Area] = field(default_factory=list)
+    printed: tuple[range, ...] = ()
 
 
 Passed = Callable[[bytes, Scan], None]

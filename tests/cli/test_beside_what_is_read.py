@@ -16,6 +16,8 @@ from PIL.Image import new
 from building import NAMES, TEN, a_whole_folder
 from running import tally
 
+pytestmark = pytest.mark.long
+
 
 def said(folder: Path, change: Callable[[Workbook], object]) -> str:
     book = load_workbook(path := a_whole_folder(folder) / "ballots.xlsx")

@@ -12,6 +12,8 @@ from openpyxl import load_workbook
 from building import a_workbook, ballot_rows
 from running import Run, tally
 
+pytestmark = pytest.mark.long
+
 Rows = list[list[str]]
 PEOPLE = {"党委": ("孙惊蛰", "周谷雨", "马立春", "王小满"), "纪委": ("赵立夏", "丁芒种", "王小满")}
 BALLOTS = {

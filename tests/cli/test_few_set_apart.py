@@ -11,6 +11,8 @@ from openpyxl import load_workbook
 from building import NAMES, a_whole_folder, a_workbook, edit_settings
 from running import Run, tally
 
+pytestmark = pytest.mark.long
+
 Sheets = Mapping[str, Sequence[Sequence[object]]]
 COMMANDS = (("verify-margin",), ("check", "--before"), ("count", "ballots.xlsx"))
 LIST = [("姓名",), *zip(NAMES)]

@@ -10,6 +10,8 @@ import pytest
 from building import NAMES, a_whole_folder, a_workbook, edit_settings
 from running import tally
 
+pytestmark = pytest.mark.long
+
 PEOPLE = (*NAMES, *(f"王{name}" for name in ("立春", "雨水", "惊蛰", "春分", "清明", "谷雨", "立夏")))
 ROSTER = [("姓名",), *zip(PEOPLE)]
 Rows = Sequence[Sequence[object]]

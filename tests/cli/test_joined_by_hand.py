@@ -12,6 +12,8 @@ import pytest
 from building import HEADER, NAMES, TEN, a_folder, a_workbook, ballot_rows
 from running import Run, tally
 
+pytestmark = pytest.mark.long
+
 HEAD, *ROWS = ballot_rows(TEN)
 VOTES = [9, 10, 7, 3]
 FEET = (

@@ -14,6 +14,8 @@ from building import a_folder, a_workbook
 from running import tally
 from tally.records.beside.left_open import note_sample
 
+pytestmark = pytest.mark.long
+
 PEOPLE = ("孙惊蛰", "周谷雨", "王小满", "何秋分", "陈大雪")
 SEED = "31415926535"
 FOR_HE, FOR_CHEN = "○○○○×", "○○○×○"

@@ -12,6 +12,8 @@ from building import TEN, a_folder, a_whole_folder, a_workbook, ballot_rows, edi
 from cli.test_titles_abreast import block
 from running import Run, tally
 
+pytestmark = pytest.mark.long
+
 SIX = ("王小满", "周谷雨", "马立春", "孙惊蛰", "何秋分", "陈大雪")
 
 

@@ -10,6 +10,8 @@ import pytest
 from building import NAMES, a_folder, a_workbook
 from running import tally
 
+pytestmark = pytest.mark.long
+
 HONEST = Random(3).sample(["○○○×"] * 23 + ["○○×○"] * 23 + ["×○○○"] * 6 + ["○×○○"] * 5, 57)
 
 

@@ -9,6 +9,8 @@ import pytest
 from building import a_folder, a_whole_folder, a_workbook, ballot_rows
 from running import tally
 
+pytestmark = pytest.mark.long
+
 PEOPLE = ("王小满", "周谷雨", "马立春", "何秋分")
 GAP = ["○○○×"] * 4 + ["○○×○"] * 3 + ["○○××"] * 3
 AN_OFFICE = ("1980.05", "东村党支部书记")

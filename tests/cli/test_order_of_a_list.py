@@ -12,6 +12,8 @@ import pytest
 from building import a_folder, a_workbook, ballot_rows, edit_settings
 from running import tally
 
+pytestmark = pytest.mark.long
+
 NAMES = ("王小满", "周谷雨", "马立春", "孙惊蛰", "李清明", "何秋分", "陈大雪")
 BALLOTS = ("○○○○○××", "○○○○×○×", "○○○×○○×", "○○×○○×○", "○○○○○××", "○×○○○○×", "○○○○××○", "×○○○○○×")
 EXCHANGED, SHUFFLED = (0, 1, 2, 3, 5, 4, 6), (6, 4, 2, 0, 5, 3, 1)

@@ -11,6 +11,8 @@ import pytest
 from building import a_folder, a_workbook, ballot_rows
 from running import tally
 
+pytestmark = pytest.mark.long
+
 NAMES = ("王小满", "周谷雨", "马立春", "何秋分")
 BALLOTS = Random(3).choices(("○○○×", "○○×○", "○×○○", "×○○○"), (9, 7, 2, 1), k=60)
 ROWS = ballot_rows(BALLOTS, ("票号", *NAMES))

@@ -15,6 +15,8 @@ from running import tally
 from tally.ballots.team_column import stretches_of
 from trust.copied_piles import a_batch
 
+pytestmark = pytest.mark.long
+
 HEAD = ("票号", *PEOPLE)
 EACH_FROM_ONE = '[input]\nnumbering = "per-file"\n'
 

@@ -11,6 +11,8 @@ import pytest
 from building import a_folder, a_workbook
 from running import Run, tally
 
+pytestmark = pytest.mark.long
+
 NAMES = ("王小满", "周谷雨", "马立春", "何秋分", "陈大雪")
 HEADER = ("票号", *NAMES, "另选他人1", "另选他人1符号")
 THIRD, FOURTH, RARE = "○○○××", "○○×○×", ("○×○×○", "×○○○×", "×○×○○", "○××○○")

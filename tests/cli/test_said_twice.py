@@ -14,6 +14,8 @@ from cli.test_not_passed_over import SIX
 from running import tally
 from trust.pasted_heaps import is_asked, teams
 
+pytestmark = pytest.mark.long
+
 KINDS = ("○○○×", "○○×○", "○×○○", "×○○○")
 
 

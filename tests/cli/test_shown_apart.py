@@ -14,6 +14,8 @@ from openpyxl.styles import PatternFill
 from building import NAMES, TEN, a_folder, a_whole_folder, a_workbook, ballot_rows
 from running import tally
 
+pytestmark = pytest.mark.long
+
 DELEGATES = [family + given for family in "刘杨黄徐朱高" for given in ("建华", "志平", "永明", "海英", "芳")]
 PEOPLE = ("王小满", "周谷雨", "马立春", "何秋分", "钱夏至")
 

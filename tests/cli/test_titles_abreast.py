@@ -11,6 +11,8 @@ import pytest
 from building import NAMES, a_workbook
 from running import tally
 
+pytestmark = pytest.mark.long
+
 VOTES = ((19, 17, 15, 9), (18, 20, 9, 13), (17, 16, 20, 7))
 THIRD = (("三组", 0, "三组 20张"), ("二组", 1, "T322"), ("四组", 0, "找不到“三组”"), ("合计", 1, "T328"))
 

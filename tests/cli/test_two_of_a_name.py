@@ -13,6 +13,8 @@ from running import tally
 from tally.handover.shown_sums import shown_sums
 from tally.sheets.workbook import open_workbook
 
+pytestmark = pytest.mark.long
+
 TEAMS = ("一组", "二组")
 
 

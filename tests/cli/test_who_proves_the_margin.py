@@ -11,6 +11,8 @@ from openpyxl import load_workbook
 from building import a_folder, a_workbook, ballot_rows, edit_settings
 from running import Run, tally
 
+pytestmark = pytest.mark.long
+
 PEOPLE = ("王小满", "周谷雨", "马立春")
 
 

@@ -11,6 +11,8 @@ from building import NAMES, TEN, a_whole_folder, a_workbook, ballot_rows
 from running import Run, tally
 from tally.records.published.recount import read_sheet
 
+pytestmark = pytest.mark.long
+
 PEOPLE = ("王小满", "李立春", "张谷雨", "赵白露")
 Rows = Sequence[Sequence[object]]
 

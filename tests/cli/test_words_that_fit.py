@@ -10,6 +10,8 @@ import pytest
 from building import NAMES, TEN, a_folder, a_workbook, ballot_rows
 from running import Run, tally
 
+pytestmark = pytest.mark.long
+
 RULINGS = ["选票类别", "票号", "列", "认定为", "裁定人", "理由"]
 
 

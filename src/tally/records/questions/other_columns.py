@@ -36,11 +36,17 @@ def _of_contest(result: ContestResult, whole: Count, singly: Sequence[Pile]) -> 
     for pile, rows, typed, meant in _readings(result.piles, whole):
         if rows and not any(pile is one for one in singly) and _is_of_heaps(pile, rows):
             continue
-        votes, more = votes_of(whole), meant - typed
-        mended = votes + Counter(dict(enumerate(more.tolist())))
-        # Of two columns with like figures nobody knows which was whose.
-        unsure = (len(rows) or pile.count.valid) // 2
-        if names := concerned(result, votes, mended) or within_reach(result, mended, unsure):
+        more = meant - typed
+        names = _at_stake(result, whole, more, len(rows) or pile.count.valid)
+        rival = None if rows else _rival(result.piles, pile)
+        if (
+            rival
+            and (its := as_meant(_approvals(rival.count), rival.count.valid, _approvals(whole), whole.valid))
+            is not None
+        ):
+            its_names = _at_stake(result, whole, its - _approvals(rival.count), rival.count.valid)
+            names = tuple(dict.fromkeys((*names, *its_names)))
+        if names:
             one, other = int(more.argmax()), int(more.argmin())
             found = say(
                 "{one}得{less}票、{other}得{more}票，与其余的票相反：可能错了列，或录反了符号；这关系到{names}是否当选",
@@ -53,7 +59,24 @@ def _of_contest(result: ContestResult, whole: Count, singly: Sequence[Pile]) -> 
             if rows:
                 found = say("第{first}至{last}张里，{found}", first=rows.start + 1, last=rows.stop, found=found)
             remedy = say("抽几张票对照表头和这几列；错位的，把列改正后重新计票；没有错的，不用改")
+            if rival:
+                remedy = say("错的也可能是 {other}，两份都要对。{remedy}", other=rival.name, remedy=remedy)
             yield warning("T880", pile.name, found, remedy)
+
+
+def _at_stake(result: ContestResult, whole: Count, more: Figures, ballots: int) -> tuple[str, ...]:
+    """Return whom it concerns if so many ballots had `more` approvals. Of two columns with like figures nobody knows
+    which was whose."""
+    votes = votes_of(whole)
+    mended = votes + Counter(dict(enumerate(more.tolist())))
+    return concerned(result, votes, mended) or within_reach(result, mended, ballots // 2)
+
+
+def _rival(piles: Sequence[Pile], pile: Pile) -> Pile | None:
+    """Return the pile that is most of all the others: that two disagree does not tell which of them is wrong."""
+    others = [one for one in piles if one is not pile] if any(one is pile for one in piles) else []
+    rest = sum(one.count.valid for one in others)
+    return next((one for one in others if 4 * one.count.valid > 3 * rest), None)
 
 
 def _is_of_heaps(pile: Pile, rows: range) -> bool:

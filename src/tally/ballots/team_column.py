@@ -19,6 +19,7 @@ from tally.domain.regex import regex
 from tally.sheets.grid import Grid
 
 _CALLED = {"组别": "组", "小组": "组", "计票组": "组", "票箱": "箱", "箱号": "箱", "票箱号": "箱", "代表团": "团"}
+_CALLED |= {"投票箱": "箱"}
 _CALLED |= dict.fromkeys(("组", "组号", "组名", "分组", "计票小组", "录入组"), "组")
 _CALLED |= dict.fromkeys(("录入人", "录入员", "计票人", "计票员", "计票点", *FILE_OF_ORIGIN), "")
 _BARE = regex(r"第?([\d一二三四五六七八九十]+|[A-H甲乙丙丁戊己庚辛])号?")

@@ -21,6 +21,7 @@ from tally.names.brackets import describes
 from tally.names.namesakes import told_apart
 from tally.names.normalise import ADDED, ASKED, normalise
 from tally.names.titles import is_likely_name
+from tally.names.unlike_names import is_like_a_name
 from tally.sheets.annotations import is_remark, is_result, is_total
 from tally.sheets.grid import Flags, Grid
 
@@ -63,7 +64,30 @@ def _over_signs(grid: Grid) -> Iterator[list[str]]:
         signed = some & (5 * signs[row] >= 3 * (grid.rows - row - 1))
         # Nobody has crossed them out, or most have, with a sign of the typist's own.
         unsigned = np.where(some, others[row] == 0, sparse)
-        yield _heading_them(grid.row_texts(row), signed, unsigned, some)
+        yield [
+            grid.text(row, at)
+            for at in _but_notes(grid, row, _heading_them(grid.row_texts(row), signed, unsigned, some))
+        ]
+
+
+def _but_notes(grid: Grid, row: int, columns: Sequence[int]) -> Sequence[int]:
+    """Return the columns without those that are called like nobody (无效原因) and have none of the marks that stand
+    under the names. Nearly empty, they would pass for a candidate's with few votes, and their words for wrong signs."""
+    named = [at for at in columns if is_a_name(grid.text(row, at))]
+    if len(named) == len(columns) or 2 * len(named) <= len(columns):
+        return columns
+
+    def marks(some: Sequence[int]) -> set[str]:
+        return {fold(grid.texts[code]) for code in grid.used(grid.codes[[*some], row + 1 :])} - {""}
+
+    usual = marks(named)
+
+    def is_a_note(at: int) -> bool:
+        own = marks([at])
+        rare_name = is_like_a_name(normalise(grid.text(row, at)).key) and any(map(is_sign, own))
+        return bool(own) and own.isdisjoint(usual) and not rare_name
+
+    return [at for at in columns if named[0] <= at <= named[-1] or not is_a_note(at)]
 
 
 def _below_each(flags: Flags, grid: Grid) -> npt.NDArray[np.int64]:
@@ -79,8 +103,8 @@ def _own_signs(grid: Grid) -> Flags:
     return grid.among([code for code, at in cells if np.count_nonzero(at.sum(axis=1) > 2) > 1])
 
 
-def _heading_them(texts: Sequence[str], signed: Flags, unsigned: Flags, filled: Flags) -> list[str]:
-    """Return the people over `signed` columns; if names are among them, the names over `unsigned` ones too."""
+def _heading_them(texts: Sequence[str], signed: Flags, unsigned: Flags, filled: Flags) -> list[int]:
+    """Return where people stand over `signed` columns; if names are among them, the names over `unsigned` ones too."""
     numbered = sum(text.strip().isdecimal() for text in texts) > 1  # 1 and 0 are among their numbers
     people = [at for at, text in enumerate(texts) if may_be_person(text) or (numbered and text.strip().isdecimal())]
     found = {at for at in people if signed[at] and texts[at].strip()}
@@ -88,7 +112,7 @@ def _heading_them(texts: Sequence[str], signed: Flags, unsigned: Flags, filled: 
         # An empty last column may be anything: 高亮.
         found |= {at for at in names if unsigned[at] and (len(texts[at]) > 2 or filled[at:].any())}
         found |= {at for at in people if unsigned[at] and not filled[at] and {at - 1, at + 1} <= found}  # a rare name
-    return [texts[at] for at in sorted(found)]
+    return sorted(found)
 
 
 def _tells_of_them(label: str, texts: Sequence[str]) -> bool:

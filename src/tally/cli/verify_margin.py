@@ -158,16 +158,21 @@ def _with_names(sentence: Message, contest: Contest, election: Election) -> Mess
 
 def _doubts(election: Election, book: RuleBook) -> Iterator[Problem]:
     """Yield what speaks against the list whose margin is proved: other files, the roster, the rules, a lock."""
+    from tally.folder.seats_said import settles_seats
     from tally.folder.set_apart import gone_by_the_list
     from tally.records.beside.fewer_columns import fewer_columns
     from tally.records.beside.other_candidates import margin_in_doubt
     from tally.rules.officers import officer_problems
 
     yield from [*margin_in_doubt(election), *gone_by_the_list(election)] or fewer_columns(election, book)
-    for path in sorted(path for path in election.folder.glob("[!~.]*") if "办法" in path.stem and path.is_file()):
+    for path in sorted(path for path in election.folder.glob("[!~.]*") if settles_seats(path.stem) and path.is_file()):
         from tally.records.loose_texts import another_method
 
         yield from another_method(path, path.name, election)
+    if any(path.name != "election.toml" for path in election.folder.glob("election*")):
+        from tally.ballots.files.versions import other_versions
+
+        yield from (one for one in other_versions(election, ()) if one.place == "election.toml")
     for problem, _ in officer_problems(book, election.officers, election.contests):  # perhaps only a signature
         yield warning(
             problem.code,

@@ -11,7 +11,7 @@ from tally.domain.regex import regex
 
 _NUMBER = r"(\d{1,6}|[一二两三四五六七八九十]{1,3})"
 _TO_ELECT = regex(  # 选6人 by itself may be said of one ballot
-    rf"(?:[应限请]选|选举(?=\d+名[党纪]委)|委员名额|候选人中选[举出]?|(?<=[票表单员][(（])选|设(?=[党纪委])|前(?=.{{1,3}}[名人]当选))"
+    rf"(?:[应限请]选|选举(?=\d+名[党纪]委)|委员名额|候选人中选[举出]?|批[复准]|核定|(?<=[票表单员][(（])选|设(?=[党纪委])|前(?=.{{1,3}}[名人]当选))"
     rf"(?:名额|人数|代表|[党纪委员]{{2,4}})?"
     rf"(?:(?:调整|[改减增])?为)?[:：\s]*{_NUMBER}[名人]"
 )
@@ -23,6 +23,11 @@ _OF_SEATS = regex("应选(名额|人数)?|(委员)?职数|选举方式")  # head
 _BARE_TOTAL = regex(r"^[合共总]计[:：]?\d{1,6}$")
 _BY_SEX = regex(rf"男性?{_NUMBER}[名人][，,、\s]*女性?{_NUMBER}[名人]")
 _OUT_OF = regex(rf"(?<![\d第]){_NUMBER}\s?选\s?{_NUMBER}(?![\d年月组区号])")
+
+
+def settles_seats(name: str) -> bool:
+    """Whether a paper is called like those that fix the seats: the method, the approval, a notice of a change."""
+    return re.search("办法|批复|决议|名额|职数|(补充|调整|变更)的?通知", name) is not None
 
 
 def to_elect(texts: Iterable[str]) -> Iterator[tuple[str, int]]:
@@ -47,14 +52,22 @@ def in_a_column(rows: Sequence[Sequence[str]]) -> Iterator[str]:
 
 
 def for_office(texts: Iterable[str], office: str) -> Iterator[tuple[str, int]]:
-    """Yield the words that say 应选 of one office by its name: a method speaks of delegates and officers too.
+    """Yield the words that give the seats of one office by its name: a method speaks of delegates and officers too.
 
     >>> [*for_office(["党委委员候选人9名，应选7名，代表应选12名", "应选党委委员六名"], "党委委员")]
     [('党委委员候选人9名，应选7名', 7), ('应选党委委员六名', 6)]
+    >>> [*for_office(["党委设委员8名，纪委设委员5名", "党委委员名额由7名调整为9名", "上届党委设委员5名"], "党委委员")]
+    [('党委设委员8名', 8), ('党委委员名额由7名调整为9名', 9)]
     """
     named, between = re.escape(office), r"(?:，?(?:候选人|差额)\w{1,3}[名人]){0,2}"
-    words = rf"(?:{named}{between}[，,：:（(]?应选(?:名额|人数)?|应选{named})为?{_NUMBER}[名人]"
-    return ((said[0], _number(said[1])) for text in texts if "应选" in text for said in re.finditer(words, text))
+    body = office.removesuffix("委员")
+    changed = r"(?:由\w{1,3}[名人])?(?:调整|改|增加?|减少?)?[至到]?"
+    before = (
+        rf"{named}{between}[，,：:（(]?应选(?:名额|人数)?|(?:应选|设|选举产生){named}"
+        rf"|{named}(?:名额|职数){changed}|{re.escape(body)}(?:设委员|由(?=\w{{1,3}}名委员组成))"
+    )
+    words = rf"(?<![上本]届)(?:{before})为?{_NUMBER}[名人]"
+    return ((said[0], _number(said[1])) for text in texts if body in text for said in re.finditer(words, text))
 
 
 def out_of(texts: Iterable[str], candidates: int) -> Iterator[tuple[str, int]]:

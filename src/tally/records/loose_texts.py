@@ -21,6 +21,7 @@ from tally.domain.election import Election
 from tally.domain.kinds import Stage
 from tally.domain.problem import Problem, Problems
 from tally.domain.regex import regex
+from tally.folder.seats_said import settles_seats
 from tally.sheets.grid import grid_of_rows
 from tally.sheets.markup.archive import Archive
 from tally.sheets.paths import SheetPath
@@ -34,7 +35,7 @@ _OTHER_PAPERS = regex(
 _RULED_ANEW = regex(
     r"\d号选?票[^，。；]{0,8}有效|(撤销|撤回|收回)[^，。；]{0,8}裁定|裁定[^，。；]{0,4}(撤销|撤回|作废)"
 )
-_OF_A_COUNT = regex("[当落]选|票箱|[唱得选]票(?![人员])|复[核点]|问题|补[投计]")
+_OF_A_COUNT = regex("[当落]选|票箱|[唱得选]票(?![人员])|复[核点]|问题|补[投计充]|调整|变更")
 _AFTERWARDS = regex(r"\d号?(选?票)?(作废|无效|不[算计]|有记号)|[录填抄][反错串]|[漏少多][录计]")  # no method says so
 _EARLIER = regex("推荐|预选|测评|上[届次]")  # the same people had other votes there
 
@@ -96,8 +97,8 @@ def other_figures_in(
 
 
 def another_method(path: Path, shown: str, election: Election) -> Iterator[Problem]:
-    """Warn where this election's 选举办法 has other seats than the count (T878)."""
-    if "办法" in path.stem and not _EARLIER.search(path.stem):
+    """Warn where this election's 选举办法 or 批复 has other seats than the count (T878)."""
+    if settles_seats(path.stem) and not _EARLIER.search(path.stem):
         yield from other_seats_in([text_of(path).replace(" ", "")], shown, election)
 
 

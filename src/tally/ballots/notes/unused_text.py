@@ -15,6 +15,7 @@ from tally.ballots.heading_words import HINTS, NEVER_READ, folded
 from tally.ballots.headings import is_write_in
 from tally.ballots.heaps.heap_names import heap_names
 from tally.ballots.layouts.layout import kind_of
+from tally.ballots.layouts.lists.asked_for import says_more
 from tally.ballots.layouts.tallies.number_labels import is_label
 from tally.ballots.layouts.tallies.tally_blocks import blocks_of
 from tally.ballots.layouts.three_headings import heading_lines
@@ -23,10 +24,11 @@ from tally.ballots.remarks import BLANK_BALLOT, Pile
 from tally.ballots.rulings.rulings_file import COLUMNS, PICTURE
 from tally.ballots.total_rows import is_called_total
 from tally.ballots.unfollowed.noted_marks import tells_marks_alone
-from tally.ballots.unfollowed.routine_words import ON_THE_FORM
+from tally.ballots.unfollowed.routine_words import ON_THE_FORM, is_routine
 from tally.ballots.weighty_words import UNDOES, weight
 from tally.domain.regex import regex
 from tally.domain.text_width import quoted
+from tally.names.brackets import describes
 from tally.names.normalise import NOTE, name_key
 from tally.names.titles import is_likely_name, with_title_in_brackets
 from tally.sheets.annotations import is_total
@@ -109,7 +111,13 @@ def _round_the_tables(grid: Grid, piles: Sequence[Pile], own: Sequence[str]) -> 
 
 def _takes_back(heading: str) -> bool:
     """Whether a heading has a remark on the ballots in brackets."""
-    return any(weight(note) == UNDOES or _NOT_MEANT.search(note) for note in NOTE.findall(heading))
+    notes = NOTE.findall(heading)
+    return any(weight(note) == UNDOES or _NOT_MEANT.search(note) or _is_unusual(note) for note in notes)
+
+
+def _is_unusual(note: str) -> bool:
+    """Whether a note in a heading is a sentence that neither describes somebody nor says how to vote."""
+    return len(note) > _A_LABEL and not (describes(note) or is_routine(note)) and says_more(note, "")
 
 
 def lines_read(grid: Grid, pile: Pile) -> tuple[Flags, Flags]:

@@ -20,10 +20,11 @@ from tally.sheets.table import Table
 from tally.sheets.workbook import open_workbook
 
 _MOST_BYTES, _SHEETS = 1 << 18, 64
-_OF_A_BAR = regex("预备|留[党置]|去世|病故|死亡|逮捕|判刑|党籍|双开")
+_OF_A_BAR = regex("预备|留[党置]|去世|病故|死亡|逮捕|判刑|党籍|双开|转出")
 _BEFALLS = regex(
     r"^(?:[\d年月日.\-/ ]|[已于]|不幸|因[病公]|因车祸)*(去世|病故|死亡)$"
     "|(?:被|受到?|给予).{0,12}?(留置(?!看护|场所|中心|保障|管理|专班)|逮捕|判刑|开除党籍|双开)(?:处分|措施|至今)?$"
+    r"|^(?:[\d年月日.\-/ ]|[已于])*党?(组织关系已?经?转出)$"
 )
 _NOTED = 2  # clauses: 因涉嫌受贿被留置，接受调查
 _ENDS = regex("解除|恢复|撤销|释放|平反|重新入党|任")

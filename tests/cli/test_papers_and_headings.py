@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from itertools import count
 from pathlib import Path
 from random import Random
 
@@ -123,3 +124,18 @@ def test_of_two_piles_that_disagree_the_wrong_one_is_named(wrong: str, seed: int
     run = tally("count", "一组.xlsx", "二组.xlsx", cwd=tmp_path)
     asked = re.findall(r"注意 T880.*\n.*\n.*", run.err)
     assert any(wrong in one for one in asked), run.err
+
+
+def test_a_run_that_is_odd_only_beside_the_other_pile_names_that_too(tmp_path: Path) -> None:
+    """二组 has exchanged two columns, and so an honest stretch of 一组 stands out."""
+    crossed = (  # the two candidates whom each ballot leaves out
+        "28 23 28 78 12 38 12 27 02 27 27 27 78 67 27 27 27 27 37 26 27 27 28 28 02 ",
+        "36 23 23 68 28 27 36 23 26 28 28 16 26 67 16 24 68 28 23 26 26 26 24 12 12 36 26 28 46 36 ",
+    )
+    people, number = (*PEOPLE, "白寒露"), count(1)
+    a_folder(tmp_path, names=people, seats=7, present=sum(len(pile.split()) for pile in crossed))
+    for team, pile in zip(("一组", "二组"), crossed, strict=True):
+        rows = [(next(number), *("×" if str(at) in two else "○" for at in range(9))) for two in pile.split()]
+        a_workbook(tmp_path / f"{team}.xlsx", {"党委委员": [("票号", *people), *rows]})
+    run = tally("count", "一组.xlsx", "二组.xlsx", cwd=tmp_path)
+    assert re.search("T888 +一组.*\n.*也可能错在 二组", run.err), run.err

@@ -93,6 +93,8 @@ def _of_contest(result: ContestResult) -> Iterator[Problem]:
                 what=what,
                 names=names,
             )
+            if len(result.piles) == len(piles) == 2 and 3 * length >= marks.shape[1]:  # odd only beside the other
+                found = say("{found}（只有两摞，也可能错在 {other}）", found=found, other=piles[1 - run.pile][0])
             yield warning("T888", where, found, say("对照这几张选票；录错的改正，没有错的不用改"))
 
 

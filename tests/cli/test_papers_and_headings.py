@@ -139,3 +139,22 @@ def test_a_run_that_is_odd_only_beside_the_other_pile_names_that_too(tmp_path: P
         a_workbook(tmp_path / f"{team}.xlsx", {"党委委员": [("票号", *people), *rows]})
     run = tally("count", "一组.xlsx", "二组.xlsx", cwd=tmp_path)
     assert re.search("T888 +一组.*\n.*也可能错在 二组", run.err), run.err
+
+
+@pytest.mark.parametrize(
+    ("post", "phone", "heard"),
+    [
+        ("东村党支部书记，本人放弃", "", True),
+        ("东村党支部书记 自愿退出", "", True),
+        ("东村党支部书记", "不参选", True),
+        ("东村党支部书记，放弃高薪返乡", "", False),
+    ],
+)
+def test_a_withdrawal_noted_in_a_cell_for_something_else(post: str, phone: str, heard: bool, tmp_path: Path) -> None:
+    listed = [
+        ("姓名", "单位及职务", "联系电话"),
+        *((name, "副镇长", "") for name in NAMES[:3]),
+        (NAMES[3], post, phone),
+    ]
+    a_workbook(a_folder(tmp_path) / "candidates.xlsx", {"党委委员": listed})
+    assert [code for code, _ in warned(tmp_path, "verify-margin")] == ["T279"] * heard

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Sequence
 from itertools import count
 from pathlib import Path
 from random import Random
@@ -158,3 +159,42 @@ def test_a_withdrawal_noted_in_a_cell_for_something_else(post: str, phone: str, 
     ]
     a_workbook(a_folder(tmp_path) / "candidates.xlsx", {"党委委员": listed})
     assert [code for code, _ in warned(tmp_path, "verify-margin")] == ["T279"] * heard
+
+
+@pytest.mark.parametrize("heading", ["请选择您的姓名", "选举人", "选民姓名", "选票验证码"])
+@pytest.mark.parametrize("twice", [True, False])
+def test_who_answered_twice_under_a_heading_with_xuan(heading: str, twice: bool, tmp_path: Path) -> None:
+    senders = [*PEOPLE, "白寒露", PEOPLE[0] if twice else "钱夏至"]
+    chosen = ("┋".join(name for name, mark in zip(NAMES, ballot, strict=True) if mark == "○") for ballot in TEN)
+    rows = [(at, f"2027/1/8 10:0{at - 1}:17", *row) for at, row in enumerate(zip(senders, chosen, strict=True), 1)]
+    head = ("序号", "提交答卷时间", heading, "请勾选您赞成的党委委员候选人")
+    a_workbook(a_folder(tmp_path) / "ballots.xlsx", {"党委委员": [head, *rows]})
+    assert [code for code, _ in warned(tmp_path, "count", "ballots.xlsx")] == ["T886"] * twice
+
+
+def with_total(people: Sequence[str], heads: str, numbers: str, ballots: Sequence[str]) -> list[list[object]]:
+    head = [
+        "票号",
+        *("\n".join(name) if heads == "upright" else f"{at}号\n{name}" for at, name in enumerate(people, 1)),
+    ]
+    total = ["合计", *(column.count("○") for column in zip(*ballots, strict=True))]
+    return [[*head], *([numbers.format(at), *one] for at, one in enumerate(ballots, 1)), [*total]]
+
+
+@pytest.mark.parametrize("heads", ["upright", "numbered"])
+@pytest.mark.parametrize("stacked", [True, False])
+def test_a_total_is_held_against_its_own_committee(heads: str, stacked: bool, tmp_path: Path) -> None:
+    """The names are spelt out one character a line, or numbered; side by side, somebody stands for both."""
+    others = (*PEOPLE[4:7], "郑小暑" if stacked else PEOPLE[3])
+    party = with_total(PEOPLE[:4], heads, "第{}号", ["○○○×"] * 7 + ["○○×○"] * 2 + ["×○○○"])
+    discipline = with_total(others, heads, "第{}号", ["×○○○"] * 7 + ["○○×○"] * 2 + ["○×○○"])
+    rows = [["党委委员"], *party, [], ["纪委委员"], *discipline]
+    rows = rows if stacked else [[*left, "", *right] for left, right in zip(party, discipline, strict=True)]
+    second = (
+        '[[contest]]\nid = "jw"\nkind = "JW"\noffice = "纪委委员"\nseats = 3\ncandidates = "candidates.xlsx#纪委委员"\n'
+    )
+    lists = {"党委委员": PEOPLE[:4], "纪委委员": others}
+    a_folder(tmp_path, extra=second)
+    a_workbook(tmp_path / "candidates.xlsx", {office: [("姓名",), *zip(people)] for office, people in lists.items()})
+    a_workbook(tmp_path / "ballots.xlsx", {"录入": rows})
+    assert "T857" not in dict(warned(tmp_path, "count", "ballots.xlsx"))

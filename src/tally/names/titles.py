@@ -9,7 +9,7 @@ import re
 from collections.abc import Container
 from functools import lru_cache
 
-from tally.names.normalise import ADDED, without_note
+from tally.names.normalise import ADDED, normalise, without_note
 
 _POST = (
     r"(?:党委|支部|总支|党组|常务|第一|副)*(?:书记|村?支书|主任|主席|[镇乡县区市局所站村组科股处部校园院馆厂队班会社]长"
@@ -105,6 +105,11 @@ def is_nameless(text: str) -> bool:
 
 def _begins_chinese(text: str) -> bool:
     return "\u3400" <= text[:1] <= "\u9fff"
+
+
+def is_a_name(heading: str) -> bool:
+    """Whether a heading is likely somebody's, however it is spaced, numbered or annotated: 1.王 芳（女）."""
+    return not heading.isascii() and is_likely_name(normalise(ADDED.sub("", heading[:40])).key)
 
 
 def says_more(text: str) -> bool:

@@ -28,9 +28,10 @@ from tally.ballots.layouts.layout import kind_of, stands
 from tally.domain.election import Contest
 from tally.domain.regex import regex
 from tally.names.normalise import name_key
-from tally.names.titles import is_likely_name
+from tally.names.titles import is_a_name, is_likely_name
 from tally.sheets.grid import Grid
 
+_A_NUMBER = regex(r"(第|[A-Za-z]{1,2}-?|\w{1,3}-)?\d+号?")  # of a ballot
 _HEADING = 60  # characters
 _FIGURE = regex(r"\d{1,9}(\.\d+)?[票%]?")
 
@@ -113,14 +114,14 @@ def under_names(grid: Grid, contest: Contest) -> Iterator[Found]:
 def _heads_ballots(texts: Sequence[str], columns: Sequence[int]) -> bool:
     """Whether a row has 票号, 序号 or 张数 before the candidates' columns, and names in them."""
     counts = (kind_of(text) in ("number", "times") or folded(text) in COUNTING for text in texts[: min(columns) or 1])
-    return any(counts) and all(is_likely_name(texts[at]) for at in sorted(columns)[:2])
+    return any(counts) and all(is_a_name(texts[at]) for at in sorted(columns)[:2])
 
 
 def _rows_above(grid: Grid, head: int) -> range:
     """Return the rows over some headings, but for those that close the ballots of another table."""
     first = max(head - ABOVE, 0)
     gap = next((row for row in reversed(range(first, head)) if not grid.codes[:, row].any()), first)
-    closes = any(grid.text(row, 0).isdecimal() for row in range(max(gap - 2 * ABOVE, 0), gap))
+    closes = any(_A_NUMBER.fullmatch(grid.text(row, 0)) for row in range(max(gap - 2 * ABOVE, 0), gap))
     return range(gap if closes else first, head)
 
 
@@ -165,7 +166,7 @@ def _first_naming(texts: Sequence[str], contest: Contest) -> list[int] | None:
         return None
     # Who stands in two contests has a column among the people of each.
     middle = sorted(found)[len(found) // 2] if found else 0
-    others = [at for at, text in enumerate(texts) if _is_anothers(text, contest)]
+    others = [at for at, text in enumerate(texts) if _is_anothers(text, contest) or kind_of(text) == "number"]
     for who, at in enumerate(found):
         if any(at < other < middle for other in others) or _is_anothers(texts[at], contest):
             again = (later for later in range(at + 1, len(bare)) if contest.candidates[who].key in bare[later])
@@ -176,7 +177,7 @@ def _first_naming(texts: Sequence[str], contest: Contest) -> list[int] | None:
 def _is_anothers(heading: str, contest: Contest) -> bool:
     """Whether a heading begins with the other committee, or names somebody who does not stand in this contest."""
     office = re.match(r"[\d\W]*([党纪])工?委", heading)
-    return office[1] not in contest.office if office else is_likely_name(heading) and not stands(heading, [contest])
+    return office[1] not in contest.office if office else is_a_name(heading) and not stands(heading, [contest])
 
 
 def _at_the_ends(lines: int) -> list[int]:

@@ -23,7 +23,6 @@ from tally.ballots.guessing.people import (
     are_figures,
     ballots_cells,
     contest_of,
-    is_a_name,
     may_be_person,
     people_across,
     sole_contest,
@@ -48,7 +47,7 @@ from tally.domain.election import Contest
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error, refuse
 from tally.folder.profiles import Profile, fold_label, shipped
-from tally.names.titles import ends_as_post_or_unit, is_likely_name
+from tally.names.titles import ends_as_post_or_unit, is_a_name, is_likely_name
 from tally.sheets.grid import Grid
 
 _TITLES = 5  # rows

@@ -11,7 +11,6 @@ from tally.ballots.form_headings import A_NUMBER, AFTER_A_NUMBER, UNANSWERED, no
 from tally.ballots.guessing.people import (
     ballots_cells,
     contest_of,
-    is_a_name,
     is_sign,
     may_be_person,
     sole_contest,
@@ -26,7 +25,7 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, error, refuse
 from tally.domain.regex import regex
 from tally.names.normalise import ADDED, ASKED
-from tally.names.titles import is_likely_name
+from tally.names.titles import is_a_name, is_likely_name
 from tally.sheets.annotations import is_total
 from tally.sheets.grid import Grid
 

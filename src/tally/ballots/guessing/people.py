@@ -20,7 +20,7 @@ from tally.domain.people import Candidate
 from tally.names.brackets import describes
 from tally.names.namesakes import told_apart
 from tally.names.normalise import ADDED, ASKED, normalise
-from tally.names.titles import is_likely_name
+from tally.names.titles import is_a_name
 from tally.names.unlike_names import is_like_a_name
 from tally.sheets.annotations import is_remark, is_result, is_total
 from tally.sheets.grid import Flags, Grid
@@ -123,11 +123,6 @@ def _tells_of_them(label: str, texts: Sequence[str]) -> bool:
 def are_figures(texts: Sequence[str]) -> bool:
     """Whether most of some texts are numbers or times, and no names."""
     return 2 * sum(any(map(str.isdecimal, text)) and not is_a_name(text) for text in texts) > len(texts)
-
-
-def is_a_name(heading: str) -> bool:
-    """Whether a heading is likely somebody's, however it is spaced, numbered or annotated: 1.王 芳（女）."""
-    return not heading.isascii() and is_likely_name(normalise(ADDED.sub("", heading[:40])).key)
 
 
 @lru_cache(maxsize=4096)

@@ -6,13 +6,13 @@ from itertools import pairwise, product
 
 import numpy as np
 
-from tally.ballots.guessing.people import is_a_name
 from tally.ballots.heading_words import COUNTING, folded
 from tally.ballots.layouts.arranging import cut
 from tally.ballots.layouts.layout import WITHIN, kind_of
 from tally.ballots.layouts.office_titles import office_in
 from tally.ballots.layouts.tallies.tally_blocks import figure_of
 from tally.domain.frozen import frozen
+from tally.names.titles import is_a_name
 from tally.sheets.annotations import is_result
 from tally.sheets.grid import Grid
 

@@ -70,7 +70,7 @@ def test_the_other_committee_behind_a_name(last: tuple[str, str], heard: bool, t
 
 @pytest.mark.parametrize(
     ("changed", "heard"),
-    [({4: "F4"}, True), ({4: "w-4", 10: "w-10"}, True), ({9: "F9", 10: "F10"}, False), ({9: "F1", 10: "F2"}, False)],
+    [({4: "F4"}, False), ({4: "w-4", 10: "w-10"}, True), ({9: "F9", 10: "F10"}, False), ({9: "F1", 10: "F2"}, False)],
     ids=["one", "two", "another box goes on", "another box begins anew"],
 )
 def test_a_letter_before_a_number_of_the_series(changed: dict[int, str], heard: bool, tmp_path: Path) -> None:

@@ -230,12 +230,14 @@ def _within_numbers(tables: Sequence[Grid], piles: Sequence[Pile]) -> dict[Cell,
 
 def _lettered(odd: Mapping[int, str], numbers: Sequence[str]) -> list[int]:
     """Return the rows of the few 票号 that have a letter before a number of the plain series: F10 between 9 and 11.
-    Another box has numbers of its own, or goes on behind the last."""
+    Another box has numbers of its own, or goes on behind the last; a single one may have come from there."""
     if _SELDOM * len(odd) > len(numbers):
         return []
     plain = {int(text) for text in numbers if text.isdecimal() and len(text) < 10}
     own = {row: int(said[1]) for row, text in odd.items() if (said := _LETTERED.fullmatch(text))}
-    return [*own] if own and plain.isdisjoint(own.values()) and min(own.values()) < max(plain, default=0) else []
+    return (
+        [*own] if len(own) > 1 and plain.isdisjoint(own.values()) and min(own.values()) < max(plain, default=0) else []
+    )
 
 
 def _with_more_words(numbers: Mapping[int, str], ballots: int) -> list[int]:

@@ -232,9 +232,10 @@ def _under_answers(grid: Grid) -> Sequence[str]:
 
 
 def _without_own_columns(grid: Grid) -> Grid:
-    """Leave out the columns that an entry workbook reckons for its typist: the number of the row is no 票号."""
+    """Leave out the columns that an entry workbook reckons for its typist (the number of the row is no 票号), and
+    the empty ones before a table."""
     own = {column for column, text in enumerate(grid.row_texts(0)) if folded(text) in NEVER_READ} | row_sums(grid)
-    own |= {*votes_to_the_right(grid)}
+    own |= {*votes_to_the_right(grid), *range(grid.codes.any(axis=1).argmax())}
     rest = [column for column in range(grid.columns) if column not in own]
     return cut(grid, 0, grid.rows, rest) if own and rest else grid
 

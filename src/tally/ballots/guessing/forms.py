@@ -45,7 +45,7 @@ def of_options(grid: Grid) -> tuple[Contest, ...]:
     matrix: list[str] = []
     bare: set[str] = set()
     for column, text in enumerate(grid.row_texts(0)):
-        if (option := _OPTION.fullmatch(text.strip())) and _is_somebody(text) and not ballot_column(option[1]):
+        if (option := _OPTION.fullmatch(text.strip())) and _is_somebody(text) and _is_a_question(option[1]):
             office = re.search(OFFICE, option[1])
             again = found if A_NUMBER.fullmatch(option[1].rstrip(AFTER_A_NUMBER)) else ()  # a later option
             own = found.setdefault(office[0] if office else [option[1], *again][-1], [])
@@ -68,6 +68,11 @@ def of_options(grid: Grid) -> tuple[Contest, ...]:
         if any(map(is_likely_name, {*people} - bare))  # 录入人（签名）
     }
     return tuple(one for office, people in named.items() for one in contest_of(office, filter(_is_somebody, people)))
+
+
+def _is_a_question(words: str) -> bool:
+    """Whether the words before a name may be a form's question: 另：钱夏至 heads somebody written in."""
+    return words.strip() != "另" and not ballot_column(words)
 
 
 def _is_answered_in_signs(grid: Grid, column: int) -> bool:

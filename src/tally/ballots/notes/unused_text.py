@@ -16,6 +16,7 @@ from tally.ballots.headings import is_write_in
 from tally.ballots.heaps.heap_names import heap_names
 from tally.ballots.layouts.layout import kind_of
 from tally.ballots.layouts.lists.asked_for import says_more
+from tally.ballots.layouts.lists.names import over_names
 from tally.ballots.layouts.tallies.number_labels import is_label
 from tally.ballots.layouts.tallies.tally_blocks import blocks_of
 from tally.ballots.layouts.three_headings import heading_lines
@@ -198,7 +199,9 @@ def _column(grid: Grid, place: str, heading: str, cells: Codes) -> Iterator[Unus
 
 
 def _are_headings(texts: Sequence[str], names: set[str]) -> bool:
-    known = sum(bool(name_key(text) in names or kind_of(text) or is_write_in(text)) for text in texts)
+    known = sum(
+        bool(name_key(text) in names or kind_of(text) or is_write_in(text) or over_names(text)) for text in texts
+    )
     return known == len(texts) or (known > 0 and len(texts) > 1)
 
 

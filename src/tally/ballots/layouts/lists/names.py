@@ -105,13 +105,13 @@ def headings_of_names(grid: Grid, *, numbered: bool = True) -> tuple[int | None,
 
     With `numbered` only a row that has 票号 too.
     """
-    for row in grid.rows_with(_over_names, WITHIN, digits=False):
+    for row in grid.rows_with(over_names, WITHIN, digits=False):
         texts = grid.row_texts(row)
         number = next((column for column, text in enumerate(texts) if kind_of(text) == "number"), None)
         if number is not None and _goes_on_below(grid, row, number):
             continue
         if not numbered or number is not None:
-            columns = {column: answer for column, text in enumerate(texts) if (answer := _over_names(text))}
+            columns = {column: answer for column, text in enumerate(texts) if (answer := over_names(text))}
             if not {APPROVE, OPPOSE} & set(columns.values()):
                 continue
             for area in grid.merged:  # one heading over several columns of names
@@ -129,7 +129,7 @@ def _goes_on_below(grid: Grid, row: int, number: int) -> bool:
 
 
 @lru_cache(maxsize=4096)
-def _over_names(text: str) -> str:
+def over_names(text: str) -> str:
     """Return what a heading says of the names under it, "" when it is no such heading."""
     heading = folded(text)
     for says, answer in ((OPPOSED, OPPOSE), (WITHHELD, ABSTAIN)):

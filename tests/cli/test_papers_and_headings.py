@@ -100,7 +100,7 @@ def test_a_trial_takes_a_column_of_notes_for_no_candidate(heading: str, cell: st
 
 def test_a_rare_name_that_alone_is_crossed_out_stays_a_candidate(tmp_path: Path) -> None:
     rows = [(number, *"○○○○×") for number in range(1, 11)]
-    a_workbook(tmp_path / "ballots.xlsx", {"党委委员": [("票号", *PEOPLE[:4], "扎西顿珠"), *rows]})
+    a_workbook(tmp_path / "ballots.xlsx", {"党委委员": [("票号", *PEOPLE[:4], "兑晴"), *rows]})
     assert "候选人5名" in tally("count", "ballots.xlsx", "--seats", 4, cwd=tmp_path).out
 
 

@@ -16,7 +16,7 @@ NO_MEMBER = regex(r"列席|特邀|旁听|预备(党员|期)|非党员|已(转出
 LONGEST = 200  # characters that are looked at
 SHORT = 20  # characters of a remark; longer cells tell of a life
 SURE = regex(  # in whatever list they stand; the other words are in many a life and many a post
-    "留置(?!看护|场所|中心|保障|管理|专班)|逮捕|判刑|留党[察查]看|留察|开除党籍|双开|除名|退党|劝退|去世|病故|已故|死亡|未转正|预备党员|预备期(?![满是已])|已转出|不得当选"
+    "留置(?!看护|场所|中心|保障|管理|专班)|逮捕|判刑|留党[察查]看|留察|开除党籍|双开|除名|退党|劝退|去世|病故|已故|死亡|未转正|预备党员|预备期(?![满是已])|已转出|^已调离$|不得当选"
     "|([无没]有?|不具[有备])被?选举权|(取消|终止|停止|暂停).{0,4}(资格|权利|党籍)|(资格|权利)已?被?(取消|终止|停止)"
 )
 _PERHAPS = regex("开除|立案|转出|调离|受.{0,6}处分|处分(人员|名单)")

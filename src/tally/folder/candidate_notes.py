@@ -45,7 +45,7 @@ _GONE = regex(  # behind a post, or in its place
 )
 _TAKEN_OFF = regex(  # in brackets
     "不愿|^已?(取消|作废|删[除去]|(预选)?落选)$|[换撤拿][掉下]|^已?换[成为]|退[出选]$|弃选|不[再予]?(参选|提名$|参加选举)|^资格不符"
-    "|另有任用|^已(退休|[改转]任)"
+    "|另有任用|^已(退休|[改转]任)|^预选[未没]|[未没]获?批(准|复)?$|^不上[会票]$"
 )
 _DESCRIBES = regex(
     "[任员长族岁届村镇乡县区局办所站校男女兼]|(支部|社区)$|书记|主席|干部|人选|候选|提名|推荐|[差等]额|新[进增提]|提拔|交流|挂职|选调"
@@ -53,7 +53,7 @@ _DESCRIBES = regex(
     r"|优秀|(?<!基本)称职|先进|模范|合格|通过|同意|正常|在[职编岗]|班子|[考审][察查核]|^[\W\d]*(无|是|参选)?$"
 )
 _NOT_HERE = regex(  # these hold the words of posts and units, and describe nobody
-    "[不未没]有?[经予被]?(批准|批复|同意|上会|提名|列入|转[入来]|到任|[在属归]于?[本我该])|^[已拟]?调[县市区省]|^[只仅](选|参[选加]|作为|列[为入]|是)"
+    "[不未没]有?[经予被]?(批准|批复|批$|同意|上会|提名|列入|转[入来]|到任|[在属归]于?[本我该])|^[已拟]?调[县市区省]|^[只仅](选|参[选加]|作为|列[为入]|是)"
 )
 _ATTENDS = regex(
     r"已?([签报]?到会?|出席|参会|领票)|(因[病事公])?([请病事]假|缺席)([，,]?未[到参]会)?|[初高]中|中专|小学|[农牧渔]民|工人|教师|医生"
@@ -211,7 +211,7 @@ def doubting_notes(table: Table, rows: Sequence[Row], candidates: Sequence[Candi
         remarks += [who.post] if _DENIES.search(who.post) else []
         remarks += (text for text in own if len(text) <= 2 * _LONGEST and _GONE.search(text))
         posts = (note for text in own if len(text) <= 2 * _LONGEST for note in NOTE.findall(text))
-        remarks += (note for note in posts if _TAKEN_OFF.search(note))
+        remarks += (taken_off := [note for note in posts if _TAKEN_OFF.search(note)])
         remarks += _on_probation(who.introduction.get("awards", ""))
         others = [who.distinction, who.post, *(text for text in unread.values() if len(text) <= _LONGEST)]
         others += (heading for at, heading in leaving.items() if _affirms(unread.get(at, "")))
@@ -219,7 +219,7 @@ def doubting_notes(table: Table, rows: Sequence[Row], candidates: Sequence[Candi
         others += (said[0] for text in own if (said := _STRUCK_OFF.search(text)))
         remarks, others = ([_IN_PLACE_OF.sub("", text) for text in texts] for texts in (remarks, others))
         rare = (text for text in remarks if text and common[text] <= max(len(rows) // 2, 1))
-        noted = (who.remark, *named)  # what further columns say is quoted under the result
+        noted = (who.remark, *named, *taken_off)  # what further columns say is quoted under the result
         unknown = (text for text in rare if (puts_in_doubt if text in noted else _is_no_description)(text))
         leaves = next(filter(_LEAVES.search, filter(None, (*remarks, *others))), "")
         known = leaves or gone or next(unknown, "") or _in_brackets(row, who) or odd.get(row.number)

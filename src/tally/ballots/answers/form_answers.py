@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Container, Iterator, Mapping, Sequence
-from itertools import chain, pairwise
+from itertools import chain, islice, pairwise
 
 import numpy as np
 
@@ -28,6 +28,7 @@ _TRIED = regex("(?i)(问卷|表单)?(预览|测试|试填|preview|test)(答卷|�
 _STRUCK_OFF = regex(
     r"(试填|误填|重[投填]|非代表|工作人员|管理员|会务组|删除?)\W?$"
 )  # what a clerk writes behind a sender
+_EDITED = regex("修改|更新|modified")  # headings of times
 _REMEDY = say("是试填的、重复的，由监票人决定，删去那几行")
 
 
@@ -130,10 +131,30 @@ def _of_a_form(grid: Grid, roster: Container[str]) -> Iterator[Problem]:
     yield from [*_tried_out(grid, sorted(noted))] or [*of_nobody(grid, roster)] or never_handed_in(grid, headings)
     tried = (1, grid.rows // 2, grid.rows - 1)  # paper ballots may stand at either end
     for column in sorted(at for at in noted if any(moment_in(grid.text(row, at)) for row in tried))[:1]:
-        moments = {row: one for row, text in enumerate(grid.column_texts(column, 1), 1) if (one := moment_in(text))}
-        yield from [*_of_another_day(grid, column, moments)] or _of_another_hour(grid, column, moments)
+        moments = _moments(grid, column)
+        edited = (at for at in sorted(noted - {column}) if _EDITED.search(headings[at]))
+        yield from (
+            [*_of_another_day(grid, column, moments)]
+            or [*_of_another_hour(grid, column, moments)]
+            or [one for at in islice(edited, 1) for one in _edited_late(grid, at, moments)]
+        )
         exact = [row for row, one in moments.items() if one.to_the_second]
         yield from _repeated(grid, column, headings, exact) if 2 * len(exact) > len(moments) else ()
+
+
+def _moments(grid: Grid, column: int) -> dict[int, HandedIn]:
+    return {row: one for row, text in enumerate(grid.column_texts(column, 1), 1) if (one := moment_in(text))}
+
+
+def _edited_late(grid: Grid, column: int, handed_in: Mapping[int, HandedIn]) -> Iterator[Problem]:
+    """Warn of the answers that were changed long after the last was handed in. Where most were, a program did it."""
+    last = max(handed_in.values(), key=lambda one: one.minute)
+    edits = _moments(grid, column).items()
+    late = [row for row, one in edits if not is_the_day(one.day, last.day) or one.minute > last.minute + PAUSE]
+    if 0 < 2 * len(late) < len(handed_in):
+        rows = tuple(map(grid.address, late[:_NAMED]))
+        found = say("有{count}行在大家都交完以后很久又改过，计的是改过的：{rows}", count=len(late), rows=rows)
+        yield warning("T886", grid.place(0, column), found, say("问清是谁改的、改了什么，由监票人决定算哪一次"))
 
 
 def _of_one_account(grid: Grid) -> Iterator[Problem]:

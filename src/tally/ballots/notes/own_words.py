@@ -24,7 +24,9 @@ from tally.sheets.table import Area
 
 LOOK_FOR_MORE = say("对照选票查找漏录的票，核对实到人数和收回张数")
 _COVER = ("应选", "实到", "发出", "收回")
-_AGAINST = regex("不赞成|不同意|反对|([未不没]得|失|扣|差额|落选|否决|×)票|[划差]掉")
+_AGAINST = regex("不赞成|不同意|反对|([未不没]得|失|扣|差额|落选|否决|×)票|[划差]掉|[划画打][×叉]")
+_A_BAND = regex("(不赞成|不同意|反对)票?")  # over the names
+_OVER_THE_NAMES = 3  # rows
 _BOTH = regex("党工?委(委员)?[、和与及 ]*纪工?委|两委")
 _EXPLAINS = regex("赞成|同意|反对|弃权|[×xX叉]的|[示表替为是=画打:：-][○×√]|[○×][录记填输用=]")
 _KEY = regex(
@@ -67,7 +69,9 @@ def called_opposed(grid: Grid, name: str, piles: Sequence[Pile]) -> Iterator[Pro
     """Warn where a sheet without any opposing mark speaks of votes against, and never of votes for (T878): in a vote
     between two, nothing else shows that those crossed out were ticked."""
     noughts = piles and "0" in grid.texts and not grid.told(lambda text: fold(text) in ("○", "×")).any()
-    unsaid = _none_opposed(piles) or (noughts and _AGAINST.search(f"{name} {grid.sheet}".replace("差额", "")))
+    banded = noughts and any(map(_A_BAND.fullmatch, grid.words_within(_OVER_THE_NAMES)))
+    called = noughts and _AGAINST.search(f"{name} {grid.sheet}".replace("差额", ""))
+    unsaid = _none_opposed(piles) or banded or called
     words = [name, grid.sheet, *map(grid.texts.__getitem__, grid.texts.words)] if unsaid else []
     against = next((text for text in words if _AGAINST.search(text)), None)
     if against and not any(re.search("(?<!不)(赞成|同意)|(?<![未不没])得票", text) for text in words):

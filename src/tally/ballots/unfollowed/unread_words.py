@@ -88,6 +88,7 @@ _IF_NONE = r"[如若]?(没有|无)的?，?[请则可]?(填写?\W?无\W?|不填|�
 _A_CHECK_LIST = "票号 是否已?(抽查|复核|核对|录入)"
 _SIGNED = r"(录入|复核|核对|总?[监计唱]票)[人员][:：]? \w{2,3}"
 _LETTERED, _SELDOM = regex(r"[A-Za-z]{1,2}-?(\d{1,9})"), 5  # ballots for each such 票号
+_AS_MANY_AS = "所选人数(等于或少于|少于或等于|不超过)#为?有效[，,；;](多于|超过)#为?无效"  # the seats stand for #
 _OF_A_ROSTER = ("身份证", "住址", "家庭住址")  # headings; the screen may be the hall's
 _OF_THE_VOTE = "票|选|录|[迟未]到|列席|预备"
 OTHER_PAPERS = "[议日流]程|名[册单]|签到|主持|办法|须知|座[位次]|简[历介]|分工"  # sheets that have words of their own
@@ -283,7 +284,8 @@ def _is_unknown(text: str, piles: Sequence[Pile], names: Sequence[str]) -> bool:
     text = text[:_LONGEST]
     if is_routine(text, names) or is_settled(text) or void_already(text, piles):
         return False
-    rest = re.sub(f"{_NO_VOTES}|{_RULE}", "", text)
+    seats = "|".join(str(pile.contest.seats) for pile in piles)
+    rest = re.sub(f"{_NO_VOTES}|{_RULE}", "", re.sub(_AS_MANY_AS.replace("#", f"({seats})[人名]的?"), "", text))
     clauses = re.split("[,，。;；:：]", rest)
     return objects(rest) or not all(is_routine(clause, names) or is_harmless(clause) for clause in clauses)
 

@@ -9,11 +9,14 @@ import re
 from collections.abc import Collection, Iterator
 from contextlib import suppress
 from datetime import date
+from itertools import chain
 
 from tally.domain.election import Election
+from tally.domain.people import YEAR
 from tally.domain.problem import Problems
 from tally.domain.regex import regex
 from tally.folder.bars import LONGEST, SHORT, is_undone
+from tally.folder.columns import month_of
 from tally.folder.probation import lasting
 from tally.names.normalise import name_key
 from tally.sheets.table import Table
@@ -26,6 +29,7 @@ _BEFALLS = regex(
     "|(?:被|受到?|给予).{0,12}?(留置(?!看护|场所|中心|保障|管理|专班)|逮捕|判刑|开除党籍|双开)(?:处分|措施|至今)?$"
     r"|^(?:[\d年月日.\-/ ]|[已于])*党?(组织关系已?经?转出)$"
 )
+_JOINED, _HEADINGS = regex("入党(时间|年月|日期)"), 5  # rows
 _NOTED = 2  # clauses: 因涉嫌受贿被留置，接受调查
 _ENDS = regex("解除|恢复|撤销|释放|平反|重新入党|任")
 
@@ -41,11 +45,24 @@ def barred_in_lives(election: Election, people: Collection[str]) -> Iterator[tup
 
 
 def _in_a_sheet(sheet: Table, people: Collection[str], day: date) -> Iterator[tuple[str, str, str]]:
+    joined = [
+        (at, text) for texts in sheet.rows[:_HEADINGS] for at, text in enumerate(texts) if _JOINED.fullmatch(text)
+    ]
     for row, texts in enumerate(sheet.rows):
         bars = (lasting(text, day) or last_event(text) for text in texts if _OF_A_BAR.search(text))
-        if words := next(filter(None, bars), ""):
+        new = (f"{head}{sheet.text(row, at)}" for at, head in joined[:1] if _just_joined(sheet.text(row, at), day))
+        if words := next(filter(None, chain(bars, new)), ""):
             names = (name_key(text) for text in texts if len(text) <= SHORT)
             yield from ((sheet.place(row), name, words) for name in names if name in people)
+
+
+def _just_joined(joined: str, day: date) -> bool:
+    """Whether a month of joining (入党时间) lies less than the year of probation before a day.
+
+    >>> [_just_joined(text, date(2026, 12, 19)) for text in ("2026.01", "2025年12月", "202611", "2062.07", "")]
+    [True, False, True, False, False]
+    """
+    return (month := month_of(joined)) is not None and 0 <= month.until(day) < YEAR
 
 
 def last_event(life: str) -> str:

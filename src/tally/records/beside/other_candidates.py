@@ -59,10 +59,12 @@ def margin_in_doubt(election: Election, asked_about: Collection[str] = ()) -> It
         margin = contest_surplus(book, election, contest)
         if margin.holds and surplus_is_required(book, election, contest):
             spare = margin.candidates - margin.need_candidates
-            barred = (ROSTER, _barred(contest, election)), _by_their_lives(contest, election)
+            row, words, by_their_lives = _by_their_lives(contest, election)
+            barred = (ROSTER, _barred(contest, election)), (row, by_their_lives)
             for where, names in (*_gone(contest, notes, lists), *barred):
                 if len(names) > spare and not any(name_key(name) in asked_about for name in names):
                     found = say("照这里，{names}不再是{office}候选人，差额就不够了", names=names, office=contest.office)
+                    found = say("写着“{text}”：{found}", text=words, found=found) if where == row else found
                     yield warning("T885", where, found, _REMEDY, margin.rule)
 
 
@@ -107,12 +109,13 @@ def _barred(contest: Contest, election: Election) -> tuple[str, ...]:
     return tuple(who.name for who in still_standing(contest) if who.key in barred)
 
 
-def _by_their_lives(contest: Contest, election: Election) -> tuple[str, tuple[str, ...]]:
-    """Return the candidates whose own row bars them, and the first such row; not those whose remark was shown."""
+def _by_their_lives(contest: Contest, election: Election) -> tuple[str, str, tuple[str, ...]]:
+    """Return the first row that bars its own candidate, its words, and all such candidates; not those whose remark
+    was shown."""
     shown = {name_key(str(one.found.values.get("name"))) for one in election.remarks if one.code == "T279"}
     people = {who.key for who in still_standing(contest)} - shown - {*map(name_key, contest.eligible)}
-    rows = {key: where for where, key, _ in barred_in_lives(election, people)}
-    return next(iter(rows.values()), ""), tuple(who.name for who in contest.candidates if who.key in rows)
+    rows = {key: (where, words) for where, key, words in barred_in_lives(election, people)}
+    return *next(iter(rows.values()), ("", "")), tuple(who.name for who in contest.candidates if who.key in rows)
 
 
 def _gone(

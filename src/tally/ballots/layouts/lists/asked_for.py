@@ -25,7 +25,7 @@ _OF_NO_NAME = regex(  # these say what becomes of the question, of a ballot or o
 _ABSTAINED = regex("弃权票?的?(候选人|姓名|名单|人[选员]?)?")
 _NEGATION = regex(
     r"[不未没非勿掉×✗✘]|弃权|放弃|出局|除名|(赞成|同意|所选)的?[以之]外|除了?[谁哪]|(?<!\d)0[=＝为是表示代]*(赞成|同意)|"
-    r"被差|差下|差额的|\b(not|no|un[a-z]+ed|abstain)\b|n't"
+    r"(赞成|同意)(谁|哪\w{0,3})?(差额(?!选举|候选)|退出)|被差|差下|差额的|\b(not|no|un[a-z]+ed|abstain)\b|n't"
 )
 _INSTRUCTION = regex(
     r"[不未][得能可要应]?(超|多|少|过|重复|修改|更改|记名|署名|分先后|限|满(?!意)|足|删除|撤回|为空|定项)|非必[填答选]|非常|勿[多超重]"

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from itertools import groupby
+from itertools import groupby, product
 from math import comb
 
 import numpy as np
@@ -53,7 +53,8 @@ def slid_rows(sheet: Grid, piles: Sequence[Pile]) -> Iterator[Problem]:
 
 
 def with_short_rows(piles: Sequence[Pile]) -> list[Batch]:
-    """Return a sheet's piles; where two share their rows, the left one knows which of these end one cell early."""
+    """Return a sheet's piles; where two share their rows, the left one knows which of these end one cell early, and
+    the right one in which of them the left has two signs in a cell: all its marks have moved up there."""
     batches = [pile.batch for pile in piles]
     if len(piles) != 2 or any(pile.across or pile.batch.origin is None for pile in piles):
         return batches
@@ -64,8 +65,12 @@ def with_short_rows(piles: Sequence[Pile]) -> list[Batch]:
     empty = (np.concatenate([one.marks for one in batches]) == Mark.ABSTAIN)[np.argsort(np.concatenate(columns))]
     empty &= ~empty.all(axis=0)
     short = empty[-1] & (empty.sum(axis=0) == 1)
+    left = int(max(columns[0]) > max(columns[1]))
+    if doubled := {ballot for ballot, _ in batches[left].moved_up if empty[-1, ballot]}:
+        right = batches[1 - left]
+        moved_up = {*right.moved_up, *product(doubled, range(len(right.marks)))}
+        batches[1 - left] = replace(right, moved_up=(*sorted(moved_up),))
     if is_a_habit(short, empty[1:-1], batches[0].first_of_rows()):
-        left = int(max(columns[0]) > max(columns[1]))
         batches[left] = replace(batches[left], cut_short=(*np.flatnonzero(short).tolist(),))
     return batches
 

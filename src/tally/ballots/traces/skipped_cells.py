@@ -71,8 +71,8 @@ def _are_unusual(grid: Grid, codes: npt.NDArray[Any], empty: Flags, batch: Batch
 
 
 def _beside_two_signs(grid: Grid, codes: npt.NDArray[Any], columns: Sequence[int]) -> Flags:
-    """Mark the neighbours of cells with one sign twice, which counts once (c4): the cursor may not have moved on."""
-    twice = _one_sign_twice(grid, codes)
+    """Mark the neighbours of cells with several signs, the same (c4) or not: the cursor may not have moved on."""
+    twice = _one_sign_twice(grid, codes) | _several_signs(grid, codes)
     order, beside = np.argsort(columns), np.zeros_like(twice)
     beside[order[1:]] |= twice[order[:-1]]
     beside[order[:-1]] |= twice[order[1:]]

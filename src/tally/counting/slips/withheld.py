@@ -142,6 +142,9 @@ def _passed_over(pile: Choices) -> _Found:
             if moved:
                 yield Why.MOVED_UP, ballot, [at + 1]
     yield from ((Why.DOUBLED, ballot, [at]) for ballot, at in batch.moved_up if not batch.void[ballot])
+    for ballot in dict.fromkeys(ballot for ballot, _ in batch.moved_up):
+        if pile.room(ballot) < 0 and not batch.void[ballot]:  # the slip may have made it void for everybody
+            yield Why.DOUBLED, ballot, pile.chosen(ballot)
     for at in (at for ballot, at in batch.skipped if ballot == batch.ballots - 1):
         column = batch.marks[at] == int(Mark.APPROVE)
         for ballot in (np.flatnonzero(column[1:] & ~column[:-1]) + 1).tolist():

@@ -218,7 +218,7 @@ def _usual(rows: Sequence[Row]) -> Iterator[Row]:
         places[dress].append(at)
     for dress, found in places.items():
         steps = {after - before for before, after in pairwise(found)}
-        banded = len(steps) == 2 and sum(after - before > 1 for before, after in pairwise(found)) > 1
-        out = plain in places and not banded and 2 * sum(map(is_put_out, dress)) > len(dress)
+        banded = len(steps) == 2 and 1 in steps and sum(after - before > 1 for before, after in pairwise(found)) > 1
+        out = plain in places and not banded and any(map(is_put_out, dress))
         if len(found) > 1 and (_are_even(found, len(rows)) or (4 * len(found) >= len(rows) and not out)):
             yield dress

@@ -20,6 +20,7 @@ from tally.folder.proposed_posts import without_a_seat
 from tally.folder.side_notes import side_notes
 from tally.names.brackets import describes
 from tally.names.normalise import NOTE, normalise
+from tally.sheets.looks.colours import is_greyed, is_red
 from tally.sheets.table import Table
 
 _NO_CANDIDATE = "不[再宜愿予]?([作做当]为?|担?任|列[为入])(正式)?(候选人|人选)"
@@ -163,12 +164,16 @@ def by_group(texts: list[str]) -> list[str]:
 
 
 def put_out_of_use(table: Table, rows: Sequence[Row]) -> Iterator[Row]:
-    """Yield the rows that are hidden, and the one or two whose names have a colour where the others' have none.
+    """Yield the rows that are hidden, and the one or two whose names have a colour where the others' have none;
+    or more, if that is grey or red.
 
-    Leaders are set off by colour too, but they stand for a post.
+    Leaders are set off by colour too, but they stand for a post, and first.
     """
     dresses = [table.colours.get((row.number, row.columns["name"])) for row in rows]
     few = len(rows) - dresses.count(None) <= min(2, len(rows) // 3)
+    out = [at for at, dress in enumerate(dresses) if dress and (is_greyed(dress) or is_red(dress))]
+    striped = dresses[2:] == dresses[:-2]
+    few |= 2 * len(out) < len(rows) == len(out) + dresses.count(None) and out != [*range(len(out))] and not striped
     for row, dress in zip(rows, dresses, strict=True):
         if row.number in table.hidden_rows or (few and dress and not row["post"].endswith("书记")):
             yield row

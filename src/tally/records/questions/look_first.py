@@ -6,7 +6,9 @@ makes just such a ballot, and marks that are filled down just such a stretch: th
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Container, Iterator, Sequence
+from dataclasses import replace
 from functools import reduce
 from itertools import chain, islice
 
@@ -19,7 +21,7 @@ from tally.domain.election import Contest
 from tally.domain.message import Message, say
 from tally.domain.pile_name import pile_called
 from tally.domain.problem import Problem
-from tally.records.questions.at_stake import decided_by, is_told, votes_of, within_reach
+from tally.records.questions.at_stake import concerned, decided_by, is_told, votes_of, within_reach
 from tally.records.questions.empty_in_a_row import empty_in_a_row
 from tally.records.questions.like_piles import equal_piles, false_starts, nearly_equal_piles
 from tally.records.questions.losing_leaders import losing_leaders
@@ -67,6 +69,24 @@ def look_first(canvass: Canvass, said: Sequence[Problem], *, whole: bool = True)
         yield from islice(perhaps_miscopied(canvass, result, said), 1)
         yield from _left_out(result)
         yield from _odd_ballots(result, numbered, whole=whole)
+        yield from _if_ruled_void(result)
+
+
+def _if_ruled_void(result: ContestResult) -> Iterator[Message]:
+    """Yield whom it may concern if ballots are ruled void whose doubtful marks decide nothing: the result says only
+    the latter, and nobody would wait for the scrutineers."""
+    if result.count is None or result.could_change or not (count := result.count.doubt.ballots):
+        return
+    votes = votes_of(result.count)
+    fewer = (Counter({**votes, who: max(got - count, 0)}) for who, got in votes.items())
+    if names := tuple(sorted({name for other in fewer for name in concerned(result, votes, other)})):
+        yield say(
+            "{office}存疑的{count}张要是整张认定为无效，可能关系到{names}是否当选："
+            "宣布以前请监票人看一看（tally doubtful）。",
+            office=result.contest.office,
+            count=count,
+            names=names,
+        )
 
 
 def _order_of_the_paper(canvass: Canvass) -> Iterator[Message]:
@@ -224,6 +244,9 @@ def _numbers(result: ContestResult, ballots: Sequence[Withholding]) -> Iterator[
 
 
 def _unlike(canvass: Canvass, result: ContestResult, said: Sequence[Problem]) -> Iterator[Message]:
-    """Yield the piles whose deciding figure is far from the others', though not far enough for a warning."""
+    """Yield the piles, or the teams in them, whose deciding figure is far from the others', though not far enough for
+    a warning."""
     if not any(is_told(pile, canvass, said) for pile in result.piles):
-        yield from (say("先核对 {pile}：{found}。", pile=one.place, found=one.found) for one in rather_unlike(result))
+        teams = tuple(team for pile in result.piles for team in (pile.teams.values() if pile.teams else (pile,)))
+        odd = [*rather_unlike(result)] or rather_unlike(replace(result, piles=teams))
+        yield from (say("先核对 {pile}：{found}。", pile=one.place, found=one.found) for one in odd)

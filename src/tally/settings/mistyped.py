@@ -24,6 +24,7 @@ WHICH_CONTEST = say("看不出这一项是哪一种选票的")
 _MOST = 100  # statements for each of which the whole text is parsed again
 _UNSEEN = regex("[\u00ad\u200b-\u200f\u2060\ufeff]")
 _IN_BRACKETS = regex(rf"([{re.escape(OPEN)}]{{1,2}})([^{re.escape(OPEN + CLOSE)}]+)([{re.escape(CLOSE)}]{{0,2}})")
+_OF_A_TEAM = regex(r"\s*([0-9]{1,4}(?:-[0-9]{1,4})+)\s*(?:#.*)?")  # a 票号
 _ONE_LINE = regex(r"[\[［【]([a-z_]+)[\]］】]\s*([a-z_]+\s*[=＝].*)")
 _OF_A_CONTEST = regex(r"\s*[\[［【]{1,2}contest[\]］】]{1,2}\s*(?!(?:id|office)\b)[a-z_]+\s*[=＝]")
 _BLANK_BEFORE = regex(r'\s*(?:""|\[\])(?=\s*\w)')
@@ -198,6 +199,8 @@ def _read(statement: str) -> str:
             listed = "[" in blank[0] and not value.startswith("[")
             raise AskError(say("写在了引号或括号的外面"), f"[{value}]" if listed else value)
     except AskError as asked:
+        if name == "ballot" and (number := _OF_A_TEAM.fullmatch(text, key.end())):  # 2-17 is no day there
+            return f'{name} = "{number[1]}"'
         if not blank and (behind := _WORDS_BEHIND.fullmatch(text, key.end())):
             remark = (
                 f" {behind[1]}  # {behind[2]}" if behind[2].startswith("改：") else ""

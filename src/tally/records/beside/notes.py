@@ -40,6 +40,9 @@ _A_RULING = regex(  # a line of rulings.toml that has kept its #, or one in word
 )
 _A_ROSTER = regex(r"(roster|(?!.*候选).*名册).*\.xls.?")
 _README, _A_NUMBER = "README.md", regex(r"(?<!\d)\d{1,6}(?=[、，,\d]{0,40}号)")
+_STILL_TO_DO = regex(  # in a comment
+    r"\d号?(选?票)?(也?一样|同上|同样处理)|还有\d+([、,，]\d+)*号?\s*$|张[^。]{0,8}还没有?[写录]|[少多]算了?\d+票"
+)
 _NOT_TO_COUNT = regex(r"\d号.{0,20}(不算|不计|作废|无效|废票)")
 
 
@@ -54,6 +57,7 @@ def notes_beside(record: Mapping[str, Any], folder: Path, *, outside: bool = Fal
         with suppress(OSError):
             notes = (line for line in short_lines(path) if ruled.isdisjoint(re.findall(r"\d+", line)))
             told = [note for note in notes if is_against(note, elected) or of_a_ballot(note) or _A_RULING.match(note)]
+            told = told or [*filter(_STILL_TO_DO.search, short_lines(path) if path.suffix == ".toml" else ())]
             yield from _said(path.name if path in texts else seen_from(path, folder), told)
     with suppress(OSError):
         yield from _said(_README, _added_to_the_readme(record, folder, elected, ruled))

@@ -81,9 +81,11 @@ def test_a_column_for_somebody_written_in_is_sent_to_its_place(tmp_path: Path) -
         ("2027/1/8 15:20:04", 2, True),
         ("2027/1/9 08:00:04", 1, True),
         ("2027/1/8 10:12:04", 2, False),
+        ("2027/1/8 10:39:04", 2, False),
+        ("2027/1/8 10:40:04", 2, True),
         ("2027/1/8 15:20:04", 10, False),
     ],
-    ids=["hours later", "next day", "during the vote", "all, by the export"],
+    ids=["hours later", "next day", "during the vote", "half an hour on", "a minute more", "all, by the export"],
 )
 def test_answers_changed_after_the_vote(edited: str, rows: int, heard: bool, tmp_path: Path) -> None:
     times = [f"2027/1/8 10:0{at}:17" for at in range(10)]

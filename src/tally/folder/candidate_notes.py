@@ -173,7 +173,8 @@ def put_out_of_use(table: Table, rows: Sequence[Row]) -> Iterator[Row]:
     few = len(rows) - dresses.count(None) <= min(2, len(rows) // 3)
     out = [at for at, dress in enumerate(dresses) if dress and (is_greyed(dress) or is_red(dress))]
     striped = dresses[2:] == dresses[:-2]
-    few |= 2 * len(out) < len(rows) == len(out) + dresses.count(None) and out != [*range(len(out))] and not striped
+    others_plain, leading = len(out) + dresses.count(None) == len(rows), out == [*range(len(out))]
+    few |= 2 * len(out) < len(rows) and others_plain and not (leading or striped)
     for row, dress in zip(rows, dresses, strict=True):
         if row.number in table.hidden_rows or (few and dress and not row["post"].endswith("书记")):
             yield row

@@ -8,8 +8,10 @@ from __future__ import annotations
 import re
 from datetime import date
 
+from tally.domain.people import YEAR
 from tally.domain.regex import regex
 from tally.folder.bars import is_undone
+from tally.folder.columns import month_of
 
 _PROBATION = regex(r"预备党员|预备期(?![满是已])|留党[察查]看|(?<=[\d月])预备(?![役党期])")
 _ENDS = regex("转正|转为|正式党员|期满|恢复|解除|撤销")
@@ -36,6 +38,15 @@ def lasting(life: str, day: date) -> str:
         if recent and not ended and not is_undone(before):
             return said[0]
     return ""
+
+
+def just_joined(joined: str, day: date) -> bool:
+    """Whether a month of joining (入党时间) lies less than the year of probation before a day.
+
+    >>> [just_joined(text, date(2026, 12, 19)) for text in ("2026.01", "2025年12月", "202611", "2062.07", "")]
+    [True, False, True, False, False]
+    """
+    return (month := month_of(joined)) is not None and 0 <= month.until(day) < YEAR
 
 
 def _latest(words: str) -> tuple[int, int]:

@@ -145,7 +145,7 @@ def may_be_person(text: str) -> bool:
     known = heading in NEVER_READ or heading in COUNTING or heading in VERDICTS or heading in BOOKKEEPING
     known |= heading in _OF_THE_BALLOT or (heading.startswith("是否") and not ASKED.match(heading))
     known |= heading.removesuffix("表").endswith(("统计", "汇总"))  # over a table to the right
-    reserved = known or heading.startswith(("另选", "另:", "另：")) or is_write_in(text) or bool(kind_of(heading))
+    reserved = known or heading.startswith(("另选", "另:")) or is_write_in(text) or bool(kind_of(heading))
     return not reserved and not SIGNED.match(text) and not is_sign(text) and len(text.strip()) <= 120
 
 

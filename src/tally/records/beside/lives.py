@@ -12,12 +12,10 @@ from datetime import date
 from itertools import chain
 
 from tally.domain.election import Election
-from tally.domain.people import YEAR
 from tally.domain.problem import Problems
 from tally.domain.regex import regex
 from tally.folder.bars import LONGEST, SHORT, is_undone
-from tally.folder.columns import month_of
-from tally.folder.probation import lasting
+from tally.folder.probation import just_joined, lasting
 from tally.names.normalise import name_key
 from tally.sheets.table import Table
 from tally.sheets.workbook import open_workbook
@@ -50,19 +48,10 @@ def _in_a_sheet(sheet: Table, people: Collection[str], day: date) -> Iterator[tu
     ]
     for row, texts in enumerate(sheet.rows):
         bars = (lasting(text, day) or last_event(text) for text in texts if _OF_A_BAR.search(text))
-        new = (f"{head}{sheet.text(row, at)}" for at, head in joined[:1] if _just_joined(sheet.text(row, at), day))
+        new = (f"{head}{sheet.text(row, at)}" for at, head in joined[:1] if just_joined(sheet.text(row, at), day))
         if words := next(filter(None, chain(bars, new)), ""):
             names = (name_key(text) for text in texts if len(text) <= SHORT)
             yield from ((sheet.place(row), name, words) for name in names if name in people)
-
-
-def _just_joined(joined: str, day: date) -> bool:
-    """Whether a month of joining (入党时间) lies less than the year of probation before a day.
-
-    >>> [_just_joined(text, date(2026, 12, 19)) for text in ("2026.01", "2025年12月", "202611", "2062.07", "")]
-    [True, False, True, False, False]
-    """
-    return (month := month_of(joined)) is not None and 0 <= month.until(day) < YEAR
 
 
 def last_event(life: str) -> str:

@@ -162,7 +162,7 @@ def _odd_ballots(result: ContestResult, numbered: Container[str], *, whole: bool
         if 0 < len(misread) <= _A_RUN and all(one.pile not in numbered for one in misread):
             deciding = {(Why.MISREAD,): say("与别的票大不相同"), **deciding}
         if len(deciding) > _TOLD_APART or (len(deciding) > 1 and result.piles[1:]):  # each pile is gone through once
-            # Reversed signs are rare, and none of these words is true of them.
+            # Reversed signs are rare, and would be lost among the oddities that every count has.
             own = {kinds: what for kinds, what in deciding.items() if kinds == (Why.CONTRARY,)}
             rest = {kinds: what for kinds, what in deciding.items() if kinds not in own}
             deciding = own | ({tuple(chain(*rest)): say("有多选、少选、弃权或无效的")} if len(rest) > 1 else rest)

@@ -77,7 +77,9 @@ _MADE_BY = regex(  # only the space, or the length, tells it from a name
 )
 _AT_THE_FOOT = regex(
     rf"\W*({OTHER_WORK}|平均[值数分]?|均值|最[大小]值|得票数?|票数|[应实]到(人数|代表)?|全([镇乡场]|街道)"
-    rf"|[后另]附|(上接|下转|下接)(第{_NUMBER}页)?|(未完\W?)?待续|详?见(附[表件页]|背面|[上下][页表]))\W*"
+    rf"|[后另]附|(上接|下转|下接)(第{_NUMBER}页)?|(未完\W?)?待续|详?见(附[表件页]|背面|[上下][页表])"
+    r"|([机秘绝]密|内部(资料|文件))(\W{0,2}(注意保密|妥善保管|会后(销毁|收回)|(严禁|不得|请勿)外传)){0,3}"
+    r"|(以上|上述|本表)?(数据|内容|情况)真实\W?(有效|准确|可靠)|本表一式[两二三四五]份(\W[\w、]{1,20}各?[执存留]?一份){0,4})\W*"
 )
 # Of totals and signatures only. A note (註、說明) stays refused: nothing would understand what it says.
 _SIMPLIFIED = str.maketrans(

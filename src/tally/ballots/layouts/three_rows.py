@@ -14,6 +14,7 @@ from tally.ballots.remark_rows import is_note
 from tally.domain.message import say
 from tally.domain.problem import Problem, error
 from tally.domain.regex import regex
+from tally.sheets.annotations import is_total
 from tally.sheets.grid import Grid
 
 _TITLE = 3  # characters; fewer may be a mark over one ballot
@@ -33,7 +34,8 @@ def numbered(sheet: Grid, lines: Lines) -> tuple[Grid, list[Problem]]:
     """
     name, answer = sheet.text(lines.name_row, 0), sheet.text(lines.answer_row, 0)
     of_others = (not name.strip() or kind_of(name) == "person") and _OVER_ANSWERS.fullmatch(folded(answer))
-    numbers = [number_key(text) for text in sheet.column_texts(0, lines.last + 1) if text.strip()]
+    heads = (text for text in sheet.column_texts(0, lines.last + 1) if text.strip())
+    numbers = [number_key(text) for text in heads if not is_total(text)]
     if not of_others or not numbers:
         return sheet, []
     first = numbers[0] if isinstance(numbers[0], int) and len(numbers) > _FEW else 1

@@ -29,7 +29,7 @@ _WORK = f"{WORK}|{OTHER_WORK}|录"
 _WHO = rf"由?([^\W\d号由]{{2,3}})(?={_WORK})|(?:{_WORK})[人员](\w{{2,3}})$"
 _SIGNED = (
     rf"((?:{_WORK})[人员]|[制填]表|(?:录入|复核)(?=:\s*[老小]))(\(?签[字名]\)?)?:\s*\w{{2,3}}(、\w{{2,3}})*\b"
-    r"|组长:?\w{2,3}(?=\s+领回)"
+    r"|组长:?\w{2,3}(?=\s+领回)|(总?监票人|领导|党委|[审复]核)意见:\s*(同意|无异议|无)\W?$"
 )
 _OBJECTS = (  # usual words but for one: a checker disagrees, or some ballots are not among the rows, or twice
     r"[不未]一致|不相?符(?!号)|不属实|不准确|得票应[为是]|[拒未]签|另选他人(未|没有?|另)[录计]|\d张票?(重复|未[计录]|没有?[计录])"
@@ -54,6 +54,7 @@ _WORDS = (
     "原票 如下 多少 校验 正确 决议 顺序 数值 电脑 指导 监督 风气 执行主席 过程 全程 当场 封存 "
     "属实 完毕 组织部 秘书处 上报 留存 选填 必填 原因 注明 写明 如有 名次 排名 是否 超过 过半 半数 相符 主持 主席团 "
     "承前页 承上页 过次页 过下页 结转 得赞成票 主要 分管 平均值 平均 最大值 最小值 "
+    "原始 机密 秘密 会后销毁 会后收回 注意保密 妥善保管 严禁外传 不得外传 一式三份 各一份 "
     "表决意见 投票意见 画票意见 选举意见 表决情况 行标签 列标签 计数项 求和项 true false "
     "ballots ballot sheet page of total date signature signed entry election committee approve oppose abstain note"
 )

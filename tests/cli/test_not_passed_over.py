@@ -53,7 +53,7 @@ def test_a_heading_in_words_of_its_own(usual: str, odd: str, shown: bool, tmp_pa
 )
 def test_a_bar_in_any_cell_of_a_candidate_s_row(heading: str, usual: str, odd: str, shown: str, tmp_path: Path) -> None:
     said = margin(tmp_path, heading, *[usual] * 5, odd).err
-    assert (said.count("T279"), f"陈大雪的备注写着“{shown}”" in said) == (bool(shown), bool(shown)), said
+    assert (said.count("T279"), f"陈大雪的“{heading}”写着“{shown}”" in said) == (bool(shown), bool(shown)), said
 
 
 @pytest.mark.parametrize(

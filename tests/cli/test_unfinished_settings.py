@@ -83,7 +83,7 @@ def test_a_typists_sign_that_looks_like_another(typed: str, first: str, code: st
 def test_a_candidate_set_apart_in_the_list(heading: str, usual: str, other: str, tmp_path: Path) -> None:
     rows = [("姓名", heading), *((name, other if name == "丙三" else usual) for name in NAMES)]
     a_workbook(a_whole_folder(tmp_path) / "candidates.xlsx", {"党委委员": rows})
-    assert f"丙三的备注写着“{other}”" in said(tmp_path)
+    assert f"丙三的“{heading}”写着“{other}”" in said(tmp_path)
 
 
 @pytest.mark.parametrize("note", ["无违纪违法情况", "未受过处分", "已公示，无异议"])

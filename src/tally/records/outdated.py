@@ -62,7 +62,11 @@ def left_out(election: Election, paths: Sequence[Path], partials: Sequence[Parti
 
 def traced_to_places(refusal: Sequence[Problem], beside: Sequence[Problem]) -> list[Problem]:
     """Return a merge's refusal with what is `left_out`. Ballots that lack and a place's result that was not named are
-    one cause, and the way out is to name it, before anybody counts the box again."""
+    one cause, and the way out is to name it, before anybody counts the box again. Of two places' files with one
+    name (T327) the one here is always unlike the other, and no ruling can say which it means."""
+    alike = {one.place.rpartition(" › ")[2] for one in refusal if one.code == "T327"}
+    beside = [replace(one, follows=True) if one.place in alike else one for one in beside]
+    refusal = [replace(one, follows=True) if alike and one.code == "T393" else one for one in refusal]
     forgotten = [one for one in beside if one.code == "T873" and one.place.endswith(SUFFIX)]
     lacking = [one for one in refusal if one.code == "T507" and forgotten]
     files = tuple(one.place for one in forgotten)

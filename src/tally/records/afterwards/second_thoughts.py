@@ -78,6 +78,7 @@ def second_thoughts(
         *not_counted(election, record, told, canvass.remarks),
         *about_the_elected(canvass, record, trial=trial),
     ]
+    problems = [one for one in problems if not _said_of_the_roster(one, problems)]
     if trial:
         problems += taken_into_a_folder(files)
     else:
@@ -200,6 +201,14 @@ def _among_the_lists(election: Election, record: Mapping[str, Any]) -> list[Prob
         if table.file not in counted and lists_ballots(table)
     }
     return [one for one in (other_ballots(record, election, others) if others else ()) if one.found != UNREAD]
+
+
+def _said_of_the_roster(note: Problem, said: Sequence[Problem]) -> bool:
+    """Whether the words of a row in the roster are asked about as a bar on somebody elected, with a better way out."""
+    if note.code != "T885" or not note.place.startswith(f"{ROSTER} › "):
+        return False
+    bars = (one.found.values for one in said if one.code == "T279" and one.place == ROSTER)
+    return any(note.found.values.get("note") == f"{bar.get('name')} {bar.get('note')}" for bar in bars)
 
 
 def _said_by_the_list(note: Problem, election: Election) -> bool:

@@ -27,6 +27,7 @@ from tally.folder.odd_rows import (
     listed_twice,
     not_printed,
     odd_rows,
+    of_the_table,
     specimens,
     spelt_twice,
 )
@@ -125,7 +126,9 @@ def read_candidates(table: Table, leaders: Sequence[str] = (), kind: Kind = Kind
     problems += (*out_of_line(table, rows, said), *struck_numbers(table, rows, said))
     problems += [*listed_twice(table, rows)] or spelt_twice(table, rows)
     unsaid = [row for row in rows if row.number not in said]
-    problems += [*odd_rows(table, unsaid)] or [*specimens(table, unsaid)] or not_printed(table, unsaid)
+    problems += next(
+        filter(None, ([*ask(table, unsaid)] for ask in (odd_rows, specimens, of_the_table, not_printed))), []
+    )
     problems += (
         () if said else [*headed_again(table, rows)] or [*after_the_end(table, rows)] or after_a_gap(table, rows)
     )

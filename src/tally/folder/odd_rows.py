@@ -21,6 +21,7 @@ _A_PAGE = 16  # people
 _OF_A_COMMITTEE = 40  # people; among the hundreds of a list of delegates some are called alike
 _PARTICULARS = ("gender", "born", "position", "distinction")
 _IDENTITY = regex(r"[1-9]\d{5}(19|20)\d{9}[\dXx]")
+_COUNTS_VOTES = regex("总?[监计唱记]票[人员]|[填制]表人")
 _OF_EXAMPLES = ("张三", "李四", "王五")
 _NO_PERSON_S = {
     "gender": regex(r"\d{5}|男\W女|[Xx×＊*]{2}"),
@@ -67,6 +68,15 @@ def after_a_gap(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
             remedy = say("是另一张名单的，移到别的工作表；不是的，删去空行")
             yield warning("T281", table.place(row.number, row.columns["name"]), found, remedy)
             return
+
+
+def of_the_table(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
+    """Warn of somebody at the end of a list whose post is to count the votes (T281): that is who signed it."""
+    for row in rows[-_LEADERS:]:
+        if _COUNTS_VOTES.fullmatch(role := row["position"].strip() or row["post"].strip()):
+            found = say("{name}写着是“{role}”，像是签名，却算作了候选人", name=quoted(row["name"]), role=role)
+            where = table.place(row.number, row.columns["name"])
+            yield warning("T281", where, found, say("不是名单上的人，删去这一行"))
 
 
 def not_printed(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:

@@ -27,7 +27,7 @@ from tally.rules.rulebook import rule_book
 from tally.sheets.workbook import open_workbook
 
 A_LIST = regex(r"(?i)(?!.*(初步|预备|推荐|预选|旧)).*(候选人|candidate).*\.(xlsx?|et|ods|csv)")
-_ANY_LIST = regex(r"(?i)(?!.*(初步|预备|推荐|预选|旧|当选)).*(名单|批复|人选).*\.(xlsx?|et|ods|csv)")
+_ANY_LIST = regex(r"(?i)(?!.*(初步|预备|推荐|预选|旧|当选)).*(名单|批复|人选|选票|票样).*\.(xlsx?|et|ods|csv)")
 _A_DOCUMENT = regex("(?!.*(初步|预备|推荐|预选|旧|当选)).*候选人.*")  # that lists them
 OF_OTHERS = regex("上一?届|[现连留]任|主席团|简[历介]")  # lists on which most candidates stand anyway
 _EARLIER = regex("初步|预备|推荐|预选|[旧原]|前[)）]?$")
@@ -44,13 +44,15 @@ _REMEDY = say("退出的，写 withdrawn，再核对差额；没有退出的，�
 def margin_in_doubt(election: Election, asked_about: Collection[str] = ()) -> Iterator[Problem]:
     """Warn of such traces (T885), but for people who are `asked_about` elsewhere, by key."""
     book, notes, lists = rule_book(election), dict(notes_in(election)), dict(_other_lists(election))
+    keys = [name_key(who.name) for contest in election.contests for who in contest.candidates]
+    texts = {name: "".join("".join(lines).split()) for name, lines in notes.items() if _A_DOCUMENT.fullmatch(name)}
+    lists |= {name: {*filter(text.__contains__, keys)} for name, text in texts.items()}
     if documents := sorted(election.folder.glob("[!~.]*.docx"))[:_FILES]:  # else no array library is loaded
         from tally.records.loose_texts import A_BALLOT_PAPER, on_leaving, text_of
 
         notes |= {path.name: on_leaving(path, election) for path in documents if not OF_OTHERS.search(path.stem)}
         final = [path for path in documents if _FINAL.search(path.stem) and _A_DOCUMENT.fullmatch(path.stem)]
-        final += (path for path in documents if A_BALLOT_PAPER.fullmatch(path.stem))
-        keys = [name_key(who.name) for contest in election.contests for who in contest.candidates]
+        final += (path for path in documents if A_BALLOT_PAPER.fullmatch(path.stem) or "批复" in path.stem)
         lists |= {path.name: {*filter("".join(text_of(path).split()).__contains__, keys)} for path in final}
     for path in sorted(path for path in election.folder.glob("[!~.]*.*") if _LEAVING.search(path.stem))[:_FILES]:
         notes[path.name] = [*notes.get(path.name, ()), path.stem]
@@ -59,6 +61,11 @@ def margin_in_doubt(election: Election, asked_about: Collection[str] = ()) -> It
         margin = contest_surplus(book, election, contest)
         if margin.holds and surplus_is_required(book, election, contest):
             spare = margin.candidates - margin.need_candidates
+            if (contest.nominated or margin.candidates) < min(margin.need_candidates, margin.candidates):
+                facts = {"nominated": contest.nominated, "office": contest.office, "count": margin.candidates}
+                found = say("写着提名了{nominated}人，{office}的名单上却有{count}名候选人", **facts)
+                where = place(FILE, f"{contest.id}.nominated")
+                yield warning("T878", where, found, say("对照选举办法，核对应选名额和候选人"))
             row, words, by_their_lives = _by_their_lives(contest, election)
             barred = (ROSTER, _barred(contest, election)), (row, by_their_lives)
             for where, names in (*_gone(contest, notes, lists), *barred):
@@ -153,7 +160,9 @@ def _other_lists(election: Election) -> Iterator[tuple[str, set[str]]]:
             for sheet in book.sheet_names[:_FILES]:
                 if not (OF_OTHERS.search(sheet) or _EARLIER.search(sheet) or (path in own and sheet in read)):
                     rows = book.table(sheet).rows
-                    if path not in perhaps or _is_of_candidates(sheet, rows, read):
+                    offices = () if "票" in path.stem else read  # a sheet so called there holds the ballots
+                    final = "名单" in path.stem and _FINAL.search(path.stem)
+                    if path not in perhaps or final or _is_of_candidates(sheet, rows, offices):
                         texts = (text for row in rows for text in row if len(text) <= _NAME)
                         yield place(shown, sheet), {*map(name_key, texts)}
 

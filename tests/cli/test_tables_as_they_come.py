@@ -114,3 +114,31 @@ def test_a_candidate_who_has_moved_away_by_the_roster(note: str, heard: bool, tm
     people = [("姓名", "备注"), *((name, "") for name in (*NAMES[:3], *PARTY, *DISCIPLINE[:2])), (NAMES[3], note)]
     a_workbook(a_folder(tmp_path) / "roster.xlsx", {"选举人": people})
     assert ("丁四" in tally("verify-margin", cwd=tmp_path).err) is heard
+
+
+@pytest.mark.parametrize(
+    ("card", "time", "said"),
+    [("LX001", True, "不是一个编法"), ("", True, "匿名交的"), ("", False, ""), ("DB099", True, "")],
+    ids=["a guest's card", "none", "a paper ballot typed below", "a delegate's"],
+)
+def test_one_answer_with_another_card(card: str, time: bool, said: str, tmp_path: Path) -> None:
+    rows = [[at + 1, f"2027/1/8 10:0{at}:17", f"DB{at:03}", "┋".join(marked(NAMES, one))] for at, one in enumerate(TEN)]
+    rows[-1][1:3] = rows[-1][1] if time else "", card
+    head = ("序号", "提交答卷时间", "代表证号", "请勾选您赞成的党委委员候选人")
+    a_workbook(a_folder(tmp_path) / "b.xlsx", {"党委委员": [head, *rows]})
+    run = tally("count", "b.xlsx", cwd=tmp_path)
+    assert (run.status, "T886" in run.err, said in run.err) == (0, bool(said), True)
+
+
+def test_votes_with_a_space_before_their_word(tmp_path: Path) -> None:
+    figures = [(name, f"{votes} 票", 10 - votes, 0) for name, votes in zip(NAMES, (9, 9, 4, 7), strict=True)]
+    sheet = [("候选人姓名", "赞成", "不赞成", "弃权"), *figures, ("领回", 10), ("有效", 10), ("无效", 0)]
+    a_workbook(a_folder(tmp_path) / "b.xlsx", {"党委委员": sheet})
+    assert approvals(tally("count", "b.xlsx", "--json", cwd=tmp_path)) == dict(zip(NAMES, (9, 9, 4, 7), strict=True))
+
+
+def test_votes_alone_with_one_odd_cell_are_one_cause(tmp_path: Path) -> None:
+    sheet = [("姓名", "得票数"), *zip(NAMES, (9, 8, "4+3", 5), strict=True)]
+    a_workbook(a_folder(tmp_path) / "b.xlsx", {"党委委员": sheet})
+    problems = tally("count", "b.xlsx", "--json", cwd=tmp_path).json["problems"]
+    assert [one["code"] for one in problems if one["severity"] != "info"] == ["T319"]

@@ -100,7 +100,9 @@ def without_effect(election: Election, record: Mapping[str, Any]) -> Iterator[Pr
         handed_on = election.previous and not any(who["elected"] for who in counted["write_ins"])  # by `tally next`
         if names and counted["ballots"]["valid"] is not None and not handed_on:
             found = say(
-                "写着{names}，{office}却没有这个另选的人或退出的人：没有起作用", names=names, office=contest.office
+                "写着{names}，{office}得了票的另选他人和退出的人里却没有：没有起作用",
+                names=names,
+                office=contest.office,
             )
             remedy = say("核对姓名，和这一行在哪一节 [[contest]] 下面；候选人退出的，还要写 withdrawn")
             yield warning("T122", place(FILE, f"{contest.id}.ineligible"), found, remedy)

@@ -10,7 +10,16 @@ from itertools import chain, islice, pairwise
 import numpy as np
 
 from tally.ballots.answers.moments import PAUSE, HandedIn, is_the_day, moment_in, sitting
-from tally.ballots.answers.senders import COUNTING, ONCE, TOOK, accounts, of_nobody, own_codes, unnamed_among_named
+from tally.ballots.answers.senders import (
+    COUNTING,
+    ONCE,
+    TOOK,
+    accounts,
+    of_another_series,
+    of_nobody,
+    own_codes,
+    unnamed_among_named,
+)
 from tally.ballots.answers.unfinished import never_handed_in
 from tally.ballots.form_headings import NUMBERED, noted_columns
 from tally.ballots.heading_words import BOOKKEEPING, HEADER_WITHIN, folded
@@ -128,7 +137,11 @@ def _of_a_form(grid: Grid, roster: Container[str]) -> Iterator[Problem]:
     headings = [*map(folded, grid.row_texts(0))]
     noted = noted_columns(headings) | {at for at, heading in enumerate(headings) if heading == _VOTED_AT}
     yield from [*_of_one_account(grid)] or [*_of_one_address(grid, headings)] or unnamed_among_named(grid, roster)
-    yield from [*_tried_out(grid, sorted(noted))] or [*of_nobody(grid, roster)] or never_handed_in(grid, headings)
+    yield from (
+        [*_tried_out(grid, sorted(noted))]
+        or [*of_nobody(grid, roster), *of_another_series(grid)]
+        or never_handed_in(grid, headings)
+    )
     tried = (1, grid.rows // 2, grid.rows - 1)  # paper ballots may stand at either end
     for column in sorted(at for at in noted if any(moment_in(grid.text(row, at)) for row in tried))[:1]:
         moments = _moments(grid, column)

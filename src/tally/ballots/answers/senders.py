@@ -6,6 +6,7 @@ import re
 from collections import Counter
 from collections.abc import Collection, Container, Iterable, Iterator, Mapping, Sequence
 from dataclasses import field
+from statistics import mode
 
 from tally.ballots.answers.same_second import Answer, answer_of, beyond_chance
 from tally.ballots.form_headings import ACCOUNT, NUMBERED, WHO, noted_columns
@@ -40,6 +41,7 @@ _AN_ID = regex(  # headings
 )
 _A_CODE = regex(r"(?a)(?=.*\d)(?!\d{1,4}[-/.]\d+\b)[\w@.+=-]{4,64}")  # no day, fraction or network address
 _PADDING = regex(r"^(\(?\+?86\)?-?(?=1\d{10}$)|0+(?=\d+$))")  # 007 is 7, with or without the country's code
+_A_CARD = regex(r"(\D{0,4})\d{1,6}")
 _A_SEAT = regex(r"第?\d+排\d+[座号]?")
 _FREE = regex("来源详情|自定义|附加参数")  # headings: the link that was sent to somebody may fill these
 _NO_CODES = regex("委|选|赞成|同意|反对|弃权|年|月|日|时|time|分|ip|[编序]号|渠道")  # headings
@@ -140,11 +142,11 @@ def unnamed_among_named(grid: Grid, roster: Container[str]) -> Iterator[Problem]
     """Warn of the few answers sent without signing in, where the others say who sent them (T886): whoever has answered
     may answer so once more, and nobody can tell. With a `roster`, guests are told of as being `without_a_vote`."""
     for column, who in accounts(grid) if grid.rows <= _MOST else ():
-        texts = enumerate(grid.column_texts(column, 1), 1)
+        texts, sent = enumerate(grid.column_texts(column, 1), 1), _sent(grid)
         rows = [
             grid.address(row)
             for row, text in texts
-            if _ANONYMOUS.search(text) or (not roster and _A_GUEST.search(text))
+            if _ANONYMOUS.search(text) or (not roster and _A_GUEST.search(text)) or (row in sent and not text.strip())
         ]
         if 0 < _MOSTLY * len(rows) <= len(who):
             found = say(
@@ -153,6 +155,26 @@ def unnamed_among_named(grid: Grid, roster: Container[str]) -> Iterator[Problem]
                 rows=(*rows[:_NAMED],),
             )
             yield warning("T886", grid.place(0, column), found, say("照签到的名单，核对没有具名的是不是正好这么多人"))
+
+
+def _sent(grid: Grid) -> set[int]:
+    """Return the rows that came through the form: paper ballots that were typed below them have no second."""
+    timed = grid.told(lambda text: re.search(_TO_THE_SECOND, text))
+    return {*timed[grid.codes].nonzero()[1].tolist()}
+
+
+def of_another_series(grid: Grid) -> Iterator[Problem]:
+    """Warn of the few answers whose card is lettered otherwise than all the rest (T886): LX001 among DB001, DB002."""
+    for column, who in accounts(grid) if grid.rows <= _MOST else ():
+        cards = {row: _A_CARD.fullmatch(text) for row, text in who.items()}
+        series = {row: card[1] for row, card in cards.items() if card}
+        usual = mode(series.values()) if series and len(series) == len(cards) else None
+        odd = [grid.address(row) for row, letters in series.items() if usual is not None and letters != usual]
+        if 0 < _FEW * len(odd) <= len(series):
+            found = say(
+                "有{count}行的证号与其余的不是一个编法，都已计入：{rows}", count=len(odd), rows=(*odd[:_NAMED],)
+            )
+            yield warning("T886", grid.place(0, column), found, _ONLY_ELECTORS)
 
 
 def _is_made_from(name: str, known: Container[str]) -> bool:

@@ -124,7 +124,7 @@ def figures_of(
 def as_read(grid: Grid, block: Block, kind: str, cell: str) -> str:
     """Return a cell of figures in digits where it can be. On a form for strokes none is no vote, and a cell that is
     ruled off is none either, but for the approvals; I2 tests that."""
-    text = cell.strip().removesuffix("票")
+    text = cell.strip().removesuffix("票").rstrip()
     if kind != "approve" and text and text in NOTHING:
         return "0"
     strokes = are_strokes(text) and (text or kind != "approve") and block.in_strokes(grid)
@@ -137,7 +137,7 @@ def figure_in(text: str) -> int:
     >>> figure_in("57票"), figure_in("正正 丅"), figure_in("")
     (57, 12, 0)
     """
-    digits = text.strip().removesuffix("票")
+    digits = text.strip().removesuffix("票").rstrip()
     return int(digits) if digits.isdecimal() else sum(STROKES.get(sign, 0) for sign in text)
 
 

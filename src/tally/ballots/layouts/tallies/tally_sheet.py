@@ -183,7 +183,7 @@ def _votes_alone(grid: Grid, contests: Sequence[Contest], setting: Setting) -> l
         cells = {in_figures(text).removesuffix("票") if "正" in text else text for text in cells}
         legend, foreign = setting.method.legend, setting.method.foreign_marks
         numbers = [text for text in cells if len(text) < 10 and text.isdecimal()]
-        mostly = kinds[person + 1 : person + 2] == ["approve"] and 2 * len(numbers) > len(cells)  # one may be 30+2
+        mostly = figure_of(grid.text(row, person + 1)) == "approve" and 2 * len(numbers) > len(cells)  # one may be 30+2
         if (mostly or len(numbers) == len(cells)) and any(
             int(number[:20]) > 1 and read_mark(number, legend, foreign) is None for number in numbers
         ):

@@ -205,7 +205,7 @@ def test_no_vote_for_the_last_beside_a_void_ballot(void: str, asked: bool, tmp_p
 def test_a_later_list_in_a_column_beside_the_first(tmp_path: Path) -> None:
     rows = [("姓名", "调整后"), *zip(PEOPLE, PEOPLE, strict=True), ("何秋分",)]
     a_workbook(a_folder(tmp_path) / "candidates.xlsx", {"党委委员": rows})
-    assert "何秋分的“调整后”写着“—”" in tally("verify-margin", cwd=tmp_path).err
+    assert "何秋分与别人不同（调整后：—）" in tally("verify-margin", cwd=tmp_path).err
 
 
 @pytest.mark.parametrize(("name", "asked"), [("何秋分退出选举的申请.pdf", True), ("何秋分考察材料.pdf", False)])

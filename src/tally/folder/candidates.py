@@ -182,8 +182,10 @@ def _in_doubt(table: Table, header: int, row: Row, name: str, note: str) -> Prob
     cells = ((head.strip(), table.text(row.number, at)) for at, head in enumerate(table.rows[header]))
     headings = [head for head, text in cells if head and (note in text or note.startswith(f"{head}："))]
     if len(headings) == 1 and note != row["remark"]:
-        facts = {"name": name, "heading": headings[0][:20], "remark": note.removeprefix(f"{headings[0]}：")[:20]}
+        facts = {"name": name, "heading": headings[0][:20], "remark": note[:20]}
         found = say("{name}的“{heading}”写着“{remark}”，名单上仍算候选人", **facts)
+        if note.startswith(f"{headings[0]}："):  # the cell may be empty
+            found = say("{name}与别人不同（{remark}），名单上仍算候选人", name=name, remark=note[:20])
         mend = say("改正“{heading}”一列", heading=facts["heading"])
     remedy = say('退出的，在 [[contest]] 写 withdrawn = ["{name}"]；没有退出的，{mend}', name=name, mend=mend)
     return warning("T279", table.place(row.number, row.columns["name"]), found, remedy)

@@ -142,3 +142,12 @@ def test_votes_alone_with_one_odd_cell_are_one_cause(tmp_path: Path) -> None:
     a_workbook(a_folder(tmp_path) / "b.xlsx", {"党委委员": sheet})
     problems = tally("count", "b.xlsx", "--json", cwd=tmp_path).json["problems"]
     assert [one["code"] for one in problems if one["severity"] != "info"] == ["T319"]
+
+
+@pytest.mark.parametrize(("sender", "heard"), [("组织办", True), ("技术员", True), ("钱夏至", False)])
+def test_an_answer_from_the_office(sender: str, heard: bool, tmp_path: Path) -> None:
+    senders = (*PARTY, *DISCIPLINE, "白寒露", sender)
+    rows = [(at + 1, f"2027/1/8 10:0{at}:17", senders[at], "┋".join(marked(NAMES, one))) for at, one in enumerate(TEN)]
+    head = ("序号", "提交答卷时间", "提交者", "请勾选您赞成的党委委员候选人")
+    a_workbook(a_folder(tmp_path) / "b.xlsx", {"党委委员": [head, *rows]})
+    assert ("T886" in tally("count", "b.xlsx", cwd=tmp_path).err) is heard

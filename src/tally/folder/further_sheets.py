@@ -31,10 +31,11 @@ _LEAVES = regex(
 _MAY_LEAVE = regex("淘汰|落选|被差|差额?[掉下]|调[离出]")  # or did so years ago
 OF_A_LIFE = regex("[上历往]一?届|曾|原单位|原岗")
 _STANDS_NO_MORE = (
-    "不再?(参选|参加选举|予?提名(?!为)|(作为|是)候选人)|(会前)?[换撤拿][掉下]|退出(本次)?(候选|选举)|退选|撤回提名"
+    "不再?(参选|参加(本次)?选举|予?提名(?!为)|(作为|是)候选人)|放弃(参选|提名)|(会前)?[换撤拿][掉下]|退出(本次)?(候选|选举)|退选|撤回提名"
     "|取消(提名|候选人?资格)|另有任用|退出$"
 )
-_IN_A_CELL = regex(f"(本人|自愿|申请|已|因.{{1,8}}?，?){{0,3}}(?P<words>{_STANDS_NO_MORE})")
+_IN_A_CELL = regex(f"(本人|自愿|申请|表示|已|因.{{1,8}}?，?){{0,3}}(?P<words>{_STANDS_NO_MORE})")
+_STRUCK_OFF = regex(r"(?P<words>取消)\w{2,12}?(候选人?|提名|参选)资格")  # round a name
 _A_VERDICT = regex("(?P<words>[不未](同意|通过|批准)|不合格)(，.*)?$")
 _OF_ANOTHER_VOTE = regex("[党纪]工?委委员|([党纪]委)?副?书记")  # sheets
 
@@ -87,7 +88,7 @@ def _in_a_row(row: Collection[str], named: re.Pattern[str]) -> Iterator[tuple[st
     line = "|".join(filter(None, row))[: 50 * COLUMNS].replace(" ", "").replace("\u3000", "")
     for one in () if OF_A_LIFE.search(line) else named.finditer(line):
         behind, *cells = line[one.end() :].split("|")
-        said = _IN_A_CELL.match(behind)
+        said = _IN_A_CELL.match(behind) or _STRUCK_OFF.match(line, max(one.start() - len("取消"), 0))
         voted = any(cell in ("同意", "通过") for cell in cells)  # then 不同意 heads a figure
         for cell in cells if not behind and line[one.start() - 1 : one.start()] in ("", "|") else ():
             if said or is_likely_name(cell):

@@ -21,7 +21,7 @@ _A_PAGE = 16  # people
 _OF_A_COMMITTEE = 40  # people; among the hundreds of a list of delegates some are called alike
 _PARTICULARS = ("gender", "born", "position", "distinction")
 _IDENTITY = regex(r"[1-9]\d{5}(19|20)\d{9}[\dXx]")
-_COUNTS_VOTES = regex("总?[监计唱记]票[人员]|[填制]表人")
+_COUNTS_VOTES = regex("(大会)?总?[监计唱记]票[人员]|[填制]表人")
 _OF_EXAMPLES = ("张三", "李四", "王五")
 _NO_PERSON_S = {
     "gender": regex(r"\d{5}|男\W女|[Xx×＊*]{2}"),

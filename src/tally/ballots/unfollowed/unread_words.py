@@ -46,6 +46,7 @@ from tally.domain.message import Message, say
 from tally.domain.problem import Problem, info, warning
 from tally.domain.regex import regex
 from tally.domain.text_width import quoted
+from tally.folder.candidate_notes import speaks_against
 from tally.names.brackets import describes
 from tally.sheets.grid import Grid
 from tally.sheets.table import address
@@ -134,6 +135,7 @@ def unread_words(
         of_both = len(contests) > len({pile.contest.id for pile in piles}) > 0 and re.search(_ON_BOTH, text)
         return (
             bool(of_both)
+            or (bool(own) and not other and _says_who_leaves(text, contests))
             or points(text, piles, names)
             or (bool(own) and not other and not gone and text not in headings and _is_unknown(text, piles, own))
         )
@@ -277,6 +279,11 @@ def _is_a_signature(text: str) -> bool:
 def _is_no_typist(text: str) -> bool:
     sentence = len(text) > 4 and text.count(" ") >= 2 * text.isascii() and not is_routine(text)
     return sentence or re.search(DISAGREES, text) is not None
+
+
+def _says_who_leaves(text: str, contests: Sequence[Contest]) -> bool:
+    """Tell whether a text says of a candidate that they do not stand: 不, 参加 and 选举 are all usual words."""
+    return speaks_against(text[:_LONGEST]) and any(name in text for name in _standing(contests))
 
 
 def _is_unknown(text: str, piles: Sequence[Pile], names: Sequence[str]) -> bool:

@@ -120,7 +120,7 @@ def test_the_score_of_a_form_is_no_candidate(tmp_path: Path) -> None:
 def test_nothing_is_said_of_a_legend_that_nobody_gave(tmp_path: Path) -> None:
     names = ("", *(cell for name in NAMES for cell in (name, "")))
     rows = [names, ("票号", *("赞成", "不赞成") * 4), *((at, *("√", "") * 3, "", "√") for at in range(1, 6))]
-    a_workbook(tmp_path / "ballots.xlsx", {"Sheet1": [*rows, ("本表一式两份",)]})
+    a_workbook(tmp_path / "ballots.xlsx", {"Sheet1": [*rows, ("午餐另行安排",)]})
     assert codes(tmp_path, "--seats", "3") == ["T343"]
 
 

@@ -27,7 +27,7 @@ from tally.folder.odd_rows import (
     listed_twice,
     not_printed,
     odd_rows,
-    of_the_table,
+    signed_by_a_counter,
     specimens,
     spelt_twice,
 )
@@ -127,7 +127,7 @@ def read_candidates(table: Table, leaders: Sequence[str] = (), kind: Kind = Kind
     problems += [*listed_twice(table, rows)] or spelt_twice(table, rows)
     unsaid = [row for row in rows if row.number not in said]
     problems += next(
-        filter(None, ([*ask(table, unsaid)] for ask in (odd_rows, specimens, of_the_table, not_printed))), []
+        filter(None, ([*ask(table, unsaid)] for ask in (odd_rows, specimens, signed_by_a_counter, not_printed))), []
     )
     problems += (
         () if said else [*headed_again(table, rows)] or [*after_the_end(table, rows)] or after_a_gap(table, rows)

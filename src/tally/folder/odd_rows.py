@@ -70,7 +70,7 @@ def after_a_gap(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
             return
 
 
-def of_the_table(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
+def signed_by_a_counter(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
     """Warn of somebody at the end of a list whose post is to count the votes (T281): that is who signed it."""
     for row in rows[-_LEADERS:]:
         if _COUNTS_VOTES.fullmatch(role := row["position"].strip() or row["post"].strip()):

@@ -26,9 +26,9 @@ _ONLY_ELECTORS = say("不是选举人的票，不要录入；是选举人的，�
 # 138****1234 is somebody.
 _NOBODY = r"^(\W*|微信用户|无|没有|N/A|直接访问)$|匿名|[游访]客|未登录|空\W|^(?!1\d\d\*{4}\d{4}$).*\*|(?i:anonym)"
 _SENDS = regex("提交|投票|微信|昵称|用户|手机|代表")  # 姓名 alone may head the candidates
-_STAFF = regex(
+_STAFF = regex(  # scrutineers are delegates
     "[计唱]票[员人]|工作人员|管理员|秘书处|会务|测试|调试|演示|试一下|技术员|(组织|党政|党建|换届)办"
-)  # scrutineers are delegates
+)
 _A_GUEST = regex("[游访]客|未登录")
 _ANONYMOUS = regex("(?i)匿名|anonym")
 _NAMED, _MOST = 6, 20_000  # rows

@@ -22,7 +22,7 @@ from tally.folder.roster import ROSTER
 from tally.folder.seats_said import out_of, to_elect
 from tally.names.normalise import name_key
 from tally.records.beside.lives import barred_in_lives
-from tally.rules.candidate_surplus import contest_surplus, still_standing, surplus_is_required
+from tally.rules.candidate_surplus import Surplus, contest_surplus, still_standing, surplus_is_required
 from tally.rules.rulebook import rule_book
 from tally.sheets.workbook import open_workbook
 
@@ -61,11 +61,7 @@ def margin_in_doubt(election: Election, asked_about: Collection[str] = ()) -> It
         margin = contest_surplus(book, election, contest)
         if margin.holds and surplus_is_required(book, election, contest):
             spare = margin.candidates - margin.need_candidates
-            if (contest.nominated or margin.candidates) < min(margin.need_candidates, margin.candidates):
-                facts = {"nominated": contest.nominated, "office": contest.office, "count": margin.candidates}
-                found = say("写着提名了{nominated}人，{office}的名单上却有{count}名候选人", **facts)
-                where = place(FILE, f"{contest.id}.nominated")
-                yield warning("T878", where, found, say("对照选举办法，核对应选名额和候选人"))
+            yield from _fewer_nominated(contest, margin)
             row, words, by_their_lives = _by_their_lives(contest, election)
             barred = (ROSTER, _barred(contest, election)), (row, by_their_lives)
             for where, names in (*_gone(contest, notes, lists), *barred):
@@ -73,6 +69,15 @@ def margin_in_doubt(election: Election, asked_about: Collection[str] = ()) -> It
                     found = say("照这里，{names}不再是{office}候选人，差额就不够了", names=names, office=contest.office)
                     found = say("写着“{text}”：{found}", text=words, found=found) if where == row else found
                     yield warning("T885", where, found, _REMEDY, margin.rule)
+
+
+def _fewer_nominated(contest: Contest, margin: Surplus) -> Iterator[Problem]:
+    """Warn where the settings have fewer people nominated than are listed, and than the margin needs (T878)."""
+    if (contest.nominated or margin.candidates) < min(margin.need_candidates, margin.candidates):
+        facts = {"nominated": contest.nominated, "office": contest.office, "count": margin.candidates}
+        found = say("写着提名了{nominated}人，{office}的名单上却有{count}名候选人", **facts)
+        where = place(FILE, f"{contest.id}.nominated")
+        yield warning("T878", where, found, say("对照选举办法，核对应选名额和候选人"))
 
 
 def _seats_in_a_comment(election: Election) -> Iterator[Problem]:

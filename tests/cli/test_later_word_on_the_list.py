@@ -37,6 +37,13 @@ def test_a_later_list_that_lacks_somebody(file: str, listed: int, tmp_path: Path
     assert ("壬九不再是党委委员候选人" in tally("verify-margin", cwd=tmp_path).err) is (listed == 8)
 
 
+@pytest.mark.parametrize("file", ["上届选举批复.docx", "候选人简历.txt"])
+def test_a_paper_on_which_most_candidates_stand_anyway(file: str, tmp_path: Path) -> None:
+    nine = (*SIX, "庚七", "辛八", "壬九")
+    a_list(a_folder(tmp_path, names=nine, seats=7) / file, nine[:8])
+    assert "T885" not in tally("verify-margin", cwd=tmp_path).err
+
+
 @pytest.mark.parametrize(("nominated", "heard"), [(5, True), (6, False), (9, False)])
 def test_fewer_nominated_than_listed(nominated: int, heard: bool, tmp_path: Path) -> None:
     a_folder(tmp_path, names=SIX, seats=5, contest=f"nominated = {nominated}")
@@ -59,6 +66,7 @@ def test_who_signed_stands_under_the_candidates(role: str, heard: bool, tmp_path
         ("丁四同志不参加本次选举", True),
         ("丁四表示放弃参选", True),
         ("丁四具备候选人资格", False),
+        ("不取消丁四候选人资格", False),
     ],
 )
 def test_one_line_on_another_sheet_of_the_list(line: str, heard: bool, tmp_path: Path) -> None:

@@ -35,7 +35,7 @@ _STANDS_NO_MORE = (
     "|取消(提名|候选人?资格)|另有任用|退出$"
 )
 _IN_A_CELL = regex(f"(本人|自愿|申请|表示|已|因.{{1,8}}?，?){{0,3}}(?P<words>{_STANDS_NO_MORE})")
-_STRUCK_OFF = regex(r"(?P<words>取消)\w{2,12}?(候选人?|提名|参选)资格")  # round a name
+_STRUCK_OFF = regex(r"(?<![不未没予有])(?P<words>取消)\w{2,12}?(候选人?|提名|参选)资格")  # round a name
 _A_VERDICT = regex("(?P<words>[不未](同意|通过|批准)|不合格)(，.*)?$")
 _OF_ANOTHER_VOTE = regex("[党纪]工?委委员|([党纪]委)?副?书记")  # sheets
 

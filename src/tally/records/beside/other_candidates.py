@@ -46,13 +46,14 @@ def margin_in_doubt(election: Election, asked_about: Collection[str] = ()) -> It
     book, notes, lists = rule_book(election), dict(notes_in(election)), dict(_other_lists(election))
     keys = [name_key(who.name) for contest in election.contests for who in contest.candidates]
     texts = {name: "".join("".join(lines).split()) for name, lines in notes.items() if _A_DOCUMENT.fullmatch(name)}
-    lists |= {name: {*filter(text.__contains__, keys)} for name, text in texts.items()}
+    lists |= {name: {*filter(text.__contains__, keys)} for name, text in texts.items() if not OF_OTHERS.search(name)}
     if documents := sorted(election.folder.glob("[!~.]*.docx"))[:_FILES]:  # else no array library is loaded
         from tally.records.loose_texts import A_BALLOT_PAPER, on_leaving, text_of
 
         notes |= {path.name: on_leaving(path, election) for path in documents if not OF_OTHERS.search(path.stem)}
         final = [path for path in documents if _FINAL.search(path.stem) and _A_DOCUMENT.fullmatch(path.stem)]
-        final += (path for path in documents if A_BALLOT_PAPER.fullmatch(path.stem) or "批复" in path.stem)
+        final += (path for path in documents if A_BALLOT_PAPER.fullmatch(path.stem))
+        final += (path for path in documents if "批复" in path.stem and not OF_OTHERS.search(path.stem))
         lists |= {path.name: {*filter("".join(text_of(path).split()).__contains__, keys)} for path in final}
     for path in sorted(path for path in election.folder.glob("[!~.]*.*") if _LEAVING.search(path.stem))[:_FILES]:
         notes[path.name] = [*notes.get(path.name, ()), path.stem]

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from string import digits
 
 import numpy as np
 
@@ -89,15 +90,21 @@ def against_the_piles(reading: Reading, election: Election) -> list[Problem]:
     said = [one.found for one in reading.problems]
     whole = [pile for pile in reading.piles if pile.contest not in reading.refused]
     lacking = {one.place for one in problems if one.code == "T872"}
-    problems += (
-        one for one in other_result(grids, whole, election) if one.found not in said and one.place not in lacking
-    )
+    by_hand = (one for one in other_result(grids, whole, election) if not _of_the_same_figure(one, reading.problems))
+    problems += (one for one in by_hand if one.found not in said and one.place not in lacking)
     if not reading.refused and not any(one.code in ("T857", "T878") for one in (*problems, *reading.problems)):
         covers = [grid for grid in reading.aside if not is_other_list(grid) and not re.search(OTHER_PAPERS, grid.sheet)]
         loose = (one for grid in covers for one in loose_figures(grid, piles, election))
         given = (one for grid in covers if whole for one in handed_out(grid, election, lambda: whole))
         problems += [*reading.loose, *loose, *given][:1]
     return [*dict.fromkeys(problems)]
+
+
+def _of_the_same_figure(problem: Problem, said: Sequence[Problem]) -> bool:
+    """Whether somebody's figure in this column has been called wrong already (T857)."""
+    column, name = problem.place.rstrip(digits), problem.found.values.get("name")
+    others = (one for one in said if one.code == problem.code == "T857" and one.place.rstrip(digits) == column)
+    return name is not None and any(one.found.values.get("name") == name for one in others)
 
 
 def notes_on(grid: Grid, piles: Sequence[Pile], election: Election, own: Sequence[str] | None) -> Sequence[Problem]:

@@ -56,6 +56,7 @@ def whole_sheet(grid: Grid, own: Sequence[str], *, a_list: bool = False) -> Iter
             else ()
         )
         notes = [*dict.fromkeys((*map(quoted_line, odd), *_beside_cells(grid, private=private or a_list)))]
+        notes = [*dict.fromkeys(_with_its_row(note, lines) for note in notes)]
         notes += _of_a_few(grid, filled.tolist()) if private else ()
         notes.sort(key=lambda line: -weight(line[1:]))
         notes += [_A_PICTURE] * (len(rows) <= _A_LINE and not all(map(str.strip, grid.shapes.values())))
@@ -69,6 +70,16 @@ def whole_sheet(grid: Grid, own: Sequence[str], *, a_list: bool = False) -> Iter
         yield Unused(grid.file, (quoted_line([discreet(grid.sheet)]),), 1, hidden=True)
     elif not rows and len(grid.sheet) > _A_LABEL and not _UNNAMED.fullmatch(grid.sheet):  # a note on an empty tab
         yield Unused(grid.file, (quoted_line([grid.sheet]),), 1)
+
+
+def _with_its_row(note: str, lines: Sequence[str]) -> str:
+    """Return the one line that quotes a cell, which would else be read twice; the cell itself, if there is none.
+
+    >>> _with_its_row("“甲退出”", ["“9:30 签到”", "“11:10 甲退出 小李”"])
+    '“11:10 甲退出 小李”'
+    """
+    rows = [line for line in lines if f" {note[1:-1]} " in f" {line[1:-1]} "]
+    return rows[0] if len(rows) == 1 else note
 
 
 def _of_a_few(grid: Grid, rows: list[int]) -> Iterator[str]:

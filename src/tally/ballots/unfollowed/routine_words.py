@@ -58,6 +58,12 @@ _WORDS = (
     "表决意见 投票意见 画票意见 选举意见 表决情况 行标签 列标签 计数项 求和项 true false "
     "ballots ballot sheet page of total date signature signed entry election committee approve oppose abstain note"
 )
+_A_STEP = (  # of every congress, as a log or a programme has it: the whole clause, with nothing before or behind
+    "(大会)?((宣读|通过|表决通过|审议)(大会)?(选举办法|议程|(总监票人和?)?(总?监票人|计票人|候选人)(建议)?名单|(计票|选举)结果)"
+    "|(检查|密封|加封|开启|打开|封存|清点|分发|发放|填写|整理)(票箱|选票|(到会)?人数)(并?(加封|加锁|密封|封存))?"
+    "|(宣布|报告)(计票|选举|清点)结果|宣布当选人?名单|奏?唱?国际?歌|(代表)?(签到|入场|投票|写票)|开幕|闭幕|复会|开箱"
+    "|休[会息]([一二两三五十0-9]{1,3}分钟)?|打印)"
+)
 _LETTERS = (
     "〇零一二三四五六七八九十百甲乙丙丁"
     "第届次轮年月日时分号页张份名人员组团箱票表单数共计总本此注经请报率的为和与及由从至按画打已无点制"
@@ -100,7 +106,7 @@ def objects(text: str) -> bool:
 
 
 def _is_usual(clause: str) -> bool:
-    if len(clause) == 1 or (len(clause) <= 4 and is_likely_name(clause)):
+    if len(clause) == 1 or (len(clause) <= 4 and is_likely_name(clause)) or re.fullmatch(_A_STEP, clause):
         return True
     words = rf"{_UNIT}|({WORK})[人员]|{_WORDS.replace(' ', '|')}|[\d{_LETTERS}]"
     unsigned = re.sub(_WHO, lambda who: "" if is_likely_name(who[1] or who[2]) else who[0], clause)

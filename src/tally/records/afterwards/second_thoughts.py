@@ -46,6 +46,7 @@ from tally.records.questions.about_the_elected import about_the_elected
 from tally.records.questions.numbered_twice import numbered_twice
 from tally.records.questions.other_readings import other_settings
 from tally.records.questions.overfull_box import overfull_boxes
+from tally.records.questions.split_votes import once_a_spelling
 from tally.records.store import outside
 from tally.records.unfinished_settings import is_from_rows, unfinished_settings, without_effect
 from tally.records.vote_chain import OUT
@@ -78,7 +79,7 @@ def second_thoughts(
         *not_counted(election, record, told, canvass.remarks),
         *about_the_elected(canvass, record, trial=trial),
     ]
-    problems = [one for one in problems if not _said_of_the_roster(one, problems)]
+    problems = once_a_spelling([one for one in problems if not _said_of_the_roster(one, problems)])
     if trial:
         problems += taken_into_a_folder(files)
     else:

@@ -5,7 +5,8 @@ It follows from the record alone, so the counters' screen, `verify` and the anno
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from itertools import product
 from operator import ne
 
@@ -22,6 +23,20 @@ def split_votes(record: Part) -> Iterator[Problem]:
     for contest in record["contests"]:
         for found in deciding_spellings(contest):
             yield warning("T269", contest["office"], found, say("对照选票核对姓名，由监票人裁定"))
+
+
+def once_a_spelling(problems: Sequence[Problem]) -> list[Problem]:
+    """Make one message of two about the same name (T269): that it is near another, and that a seat hangs on it."""
+    said = [*problems]
+    for deciding in (one for one in problems if one.code == "T269" and "one" in one.found.values):
+        name = deciding.found.values["one"]
+        for at, near in enumerate(said):
+            if near.code == "T269" and near.found.values.get("name") == name and near.place.startswith(deciding.place):
+                both = say("{near}。{deciding}", near=near.found, deciding=deciding.found, name=name)
+                said[at] = replace(near, found=both)
+                said.remove(deciding)
+                break
+    return said
 
 
 def deciding_spellings(contest: Part) -> Iterator[Message]:

@@ -1,0 +1,55 @@
+"""One slip that two checks see is told once, and what every congress does is no remark."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from building import NAMES, TEN, a_folder, a_whole_folder, a_workbook, ballot_rows
+from running import tally
+
+pytestmark = pytest.mark.long
+STEPS = ("奏国歌", "宣读选举办法", "通过监票人名单", "检查票箱并加封", "分发选票", "休息五分钟", "宣布选举结果")
+
+
+@pytest.mark.parametrize(("rightly", "decides"), [(5, True), (3, False)])
+def test_a_second_spelling(rightly: int, decides: bool, tmp_path: Path) -> None:
+    names = [*["钱晚情"] * 2, *["钱晚晴"] * rightly, *["孙立冬"] * (5 - rightly)]
+    marks = ["×○○×"] * 3 + ["○×○×"] + ["○○××"] * 3
+    a_whole_folder(tmp_path, [*((*row, name, "○") for row, name in zip(marks, names, strict=True)), *TEN[:2], "○○××"])
+    said = tally("count", "ballots.xlsx", cwd=tmp_path).err
+    assert (said.count("T269"), "与另一个姓名相近" in said, "当选人就不同" in said) == (1, True, decides)
+
+
+def test_one_total_that_is_not_the_votes(tmp_path: Path) -> None:
+    names = (*NAMES, "戊五", "己六")
+    votes = zip(names, (58, 57, 50, 40, 37, 35), (58, 57, 50, 40, 34, 35), strict=True)
+    rows = [
+        ("候选人姓名", "赞成", "不赞成", "弃权", "合计"),
+        *((who, got, 60 - got, 0, sum_) for who, got, sum_ in votes),
+    ]
+    sheet = [*rows, ("领回", 60), ("有效", 60), ("无效", 0)]
+    a_workbook(a_folder(tmp_path, names=names, seats=5, present=60) / "b.xlsx", {"党委委员": sheet})
+    said = tally("count", "b.xlsx", cwd=tmp_path).err
+    assert (said.count("T857"), "E6" in said) == (1, True)
+
+
+def with_a_log(folder: Path, *steps: str) -> Path:
+    log = [("时间", "事项", "记录人"), *((f"10:{10 + at}", step, "小李") for at, step in enumerate(steps))]
+    a_workbook(a_folder(folder) / "b.xlsx", {"党委委员": ballot_rows(TEN), "工作记录": log})
+    return folder
+
+
+def test_a_log_of_the_usual_steps(tmp_path: Path) -> None:
+    run = tally("count", "b.xlsx", cwd=with_a_log(tmp_path, *STEPS))
+    assert (run.status, "T885" in run.err, "工作记录" in run.account) == (0, False, True)
+
+
+@pytest.mark.parametrize(
+    "step", ["未通过选举办法", "重新分发选票", "票箱没有加封", "打印错了重来", "丁四同志表示不参加选举"]
+)
+def test_a_log_with_a_step_that_is_not_usual(step: str, tmp_path: Path) -> None:
+    run = tally("count", "b.xlsx", cwd=with_a_log(tmp_path, *STEPS, step))
+    assert ("有1处文字" in run.err, step in run.err) == (True, True)
+    assert tally("count", "b.xlsx", "--verbose", cwd=tmp_path).account.count(step) == 1

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from building import a_whole_folder
+from building import NAMES, a_whole_folder
 from running import tally
 
 
@@ -50,6 +50,13 @@ def test_a_copy_of_the_election_file_is_the_same_election(tmp_path: Path) -> Non
     second = a_whole_folder(tmp_path / "second")
     assert tally("count", "../second/ballots.xlsx", cwd=first).status == 0
     assert (second / "out" / "result.json").is_file()
+
+
+@pytest.mark.parametrize("names", [NAMES, (*NAMES[:3], "戊五")])
+def test_another_list_round_a_copy_that_lies_inside_is_named(names: tuple[str, ...], tmp_path: Path) -> None:
+    a_whole_folder(a_whole_folder(tmp_path, names=names) / "copy")
+    run = tally("count", "copy/ballots.xlsx", cwd=tmp_path)
+    assert (run.status, str(tmp_path / "candidates.xlsx") in run.err) == (0, names != NAMES)
 
 
 def test_a_record_brings_its_election_along(tmp_path: Path) -> None:

@@ -50,10 +50,15 @@ def other_folders(election: Election, record: Mapping[str, Any], places: Iterabl
                 found = say("不在选举目录里，没有读入")
                 yield warning("T873", str(loose), found, say("是这次选举改好的，移到 election.toml 旁边再计票"))
         names = dict.fromkeys((FILE, RULINGS, ROSTER, *(file.path for file in election.inputs)))
-        for home in (home for home in dict.fromkeys(homes) if not own.is_relative_to(home)):
+        for home in (home for home in dict.fromkeys(homes) if _is_apart(home, own)):
             for name in (name for name in names if _content(home / name) not in (None, _content(own / name))):
                 found = say("与计票所用的选举目录里的不同，没有读入")
                 yield warning("T873", str(home / name), found, _WHICH)
+
+
+def _is_apart(home: Path, own: Path) -> bool:
+    """Whether a folder is neither the election's nor merely one round it: a copy may have been put inside the other."""
+    return not own.is_relative_to(home) or (home != own and (home / FILE).exists())
 
 
 def copies_beside(election: Election, record: Mapping[str, Any]) -> Iterator[Problem]:

@@ -14,8 +14,20 @@ from itertools import accumulate
 from tally.domain.legend import DITTO
 from tally.domain.people import Candidate
 from tally.domain.regex import regex
-from tally.folder.bars import bar, barred_alone, surely_bars
+from tally.folder.bars import bar, barred_alone
 from tally.folder.columns import Row
+from tally.folder.leaving_words import (
+    DENIES,
+    FAILS,
+    GONE,
+    LEAVES,
+    STRUCK_OFF,
+    TAKEN_OFF,
+    denies,
+    is_no_description,
+    puts_in_doubt,
+    speaks_against,
+)
 from tally.folder.proposed_posts import without_a_seat
 from tally.folder.side_notes import side_notes
 from tally.names.brackets import describes
@@ -23,53 +35,9 @@ from tally.names.normalise import NOTE, normalise
 from tally.sheets.looks.colours import is_greyed, is_red
 from tally.sheets.table import Table
 
-_NO_CANDIDATE = "不[再宜愿予]?([作做当]为?|担?任|列[为入])(正式)?(候选人|人选)"
-_LEAVES = regex(
-    f"{_NO_CANDIDATE}|退出(?!现役)|放弃|撤回提名|已调离|去世|病故"
-    "|取消.{0,6}资格|资格已?被?取消|退选|不再?参加[本这]次(换届)?选举"
-)
-_STRUCK_OFF = regex(
-    f"{_NO_CANDIDATE}|"
-    "取消(.{0,3}(候选人|参选|提名))?资格|撤回提名|(不再?参加[本这]次|退出([本这]次)?)(换届)?选举(?!委员会)"
-)  # under any heading
-_MAY_NOT = regex("得票无效|不再?参(选|加选举)|预备党员|留党[察查]看|[无没]有?被选举权")
-_DENIES = regex(
-    "^[否×✕✗✘╳xX?？]$|[改转][为作].{0,8}候选|取消|票无效|不[再参作列予能宜符选当是合同通愿想称]|未[通获]|无法|[撤删]|辞去|请辞|离任|暂缓|[替换拿]下|立案|了$"
-    "|(?<![上往历一]届)预选中?(落选|未当选)|^党外|^候补(委员)?$|[(（](候补|备选)[)）]|^原候选人$|被差|差额?[掉下]|淘汰|非(正式)?候选|死亡|列席|备用|[替递]补|(候补|后备|备选)的?(候选人|人选)|(权|资格|正式.{0,2}|转正)：[无没否×0]"
-    "|预备(党员|期)|非.{0,2}党员|[无没].{0,4}(权|资格)|调[离往走出]|调[任至到][县市区省](?!.*(现职|现任.{0,4}[镇乡村]|调回))|已调(?![研解入])|转[出往]|免[去职]|停[职止]|留置|逮捕|不提名|察看|留党查看|开除|接受.{0,4}[审调]查"
-)
-_GONE = regex(  # behind a post, or in its place
-    "([(（][^)）]{0,8}|^(?=已))(已被?[免撤停]职|已故|调离|已调(?![研解入])|不再?参[加选]|立案|留置|党外(干部|人士)?[)）])"
-    "|[(（](候补|备选|替补|列席|不提名|到龄退出|预备党员)[)）]|^(留置中?|预备党员)$|被(留置|逮捕)|开除党籍"
-    "|[，,；;、 ](已?退[出选]|不[再予]提名|弃选|资格(不符|审查[不未]通过))。?$"
-    "|(^|[，,；;、 ])(本人|个人|自愿|主动|已){0,3}(放弃(参选|提名)?|退选|不再?愿?参选|(?<=[人愿动])退出)。?$"
-)
-_TAKEN_OFF = regex(  # in brackets
-    "不愿|^已?(取消|作废|删[除去]|(预选)?落选)$|[换撤拿][掉下]|^已?换[成为]|退[出选]$|弃选|不[再予]?(参选|提名$|参加选举)|^资格不符"
-    "|另有任用|^已(退休|[改转]任)|^预选[未没]|[未没]获?批(准|复)?$|^不上[会票]$"
-)
-_DESCRIBES = regex(
-    "[任员长族岁届村镇乡县区局办所站校男女兼]|(支部|社区)$|书记|主席|干部|人选|候选|提名|推荐|[差等]额|新[进增提]|提拔|交流|挂职|选调"
-    "|学[历士位]|[本专正副]科|大[专学]|研究生|[硕博]士|现役|退[役伍]|转业|代表|得票|另选|同名|[分主]管|负责|年轻|[0-9]后"
-    r"|优秀|(?<!基本)称职|先进|模范|合格|通过|同意|正常|在[职编岗]|班子|[考审][察查核]|^[\W\d]*(无|是|参选)?$"
-)
-_NOT_HERE = regex(  # these hold the words of posts and units, and describe nobody
-    "[不未没]有?[经予被]?(批准|批复|批$|同意|上会|提名|列入|转[入来]|到任|[在属归]于?[本我该])|^[已拟]?调[县市区省]|^[只仅](选|参[选加]|作为|列[为入]|是)"
-)
-_ATTENDS = regex(
-    r"已?([签报]?到会?|出席|参会|领票)|(因[病事公])?([请病事]假|缺席)([，,]?未[到参]会)?|[初高]中|中专|小学|[农牧渔]民|工人|教师|医生"
-)
-_CLEARS = regex(
-    r"((无|没有|未受过?)(违纪|违法|处分|异议|问题)+(情况|记录)?[，,。]?|已公示[，,]?|\d{4}年转正)+"
-    r"|曾用名[:： ]?\w{2,3}|(任职)?试用期([一1]年)?|不再兼任\w{1,6}(长|主任|主席)"
-)
 _STATE = regex(
     "状态|去留|提名情况|说明|变动|^(调整|[更替]换|改)[为成]?$|参选|资格|审查|考察|结论|意见|是否.*(候选|提名)"
 )  # headings
-_FAILS = regex(
-    "[不未](通过|合格|同意|批准)|不[再予](提名|参选|列入)|列席|拟?另有任用"
-    "|群众|(共青)?团员|非党员?|党外|无党派|未入党|待转正|(民[盟革建进]|农工党|致公党|九三学社)([盟党会社]员| .{0,8})?"
-)  # under any heading
 _PASSES = regex("[√是有1]|通过|同意|正式|合格")
 _STANDING = regex(
     "[候参当]选|结果|状态|正式|批复|[审报]批|批准|同意|确定|列入|上票|序号|票上?的?[顺次]序|类[别型]|性质|资格|被选举权|^(是否|已)提名$"
@@ -98,29 +66,6 @@ _MERGED = 50  # columns
 _LONGEST = 20  # characters; longer texts in columns of other names tell of a life
 
 
-def speaks_against(text: str) -> bool:
-    """Whether a text, which may be about anything, is known to say that somebody does not stand or may not."""
-    return bool(_LEAVES.search(text) or _MAY_NOT.search(text))
-
-
-def denies(text: str) -> bool:
-    """Whether a text has any of the words with which somebody's right to stand is denied."""
-    return speaks_against(text) or _DENIES.search(text) is not None
-
-
-def puts_in_doubt(note: str) -> bool:
-    """Whether a note is not known merely to describe a person."""
-    return _is_no_description(note) or (bool(_NOT_HERE.search(note)) and not _CLEARS.fullmatch(note))
-
-
-def _is_no_description(note: str) -> bool:
-    if _CLEARS.fullmatch(note):
-        return False
-    if _LEAVES.search(note) or _DENIES.search(note) or _FAILS.fullmatch(note) or surely_bars(note):
-        return True
-    return not (_DESCRIBES.search(note) or _ATTENDS.fullmatch(note))
-
-
 def unread_notes(table: Table, rows: Sequence[Row]) -> list[tuple[str, ...]]:
     """Return what sets each row apart in the columns that are not read: in one of remarks, and in any other where
     most rows have the same, or nothing."""
@@ -138,7 +83,7 @@ def unread_notes(table: Table, rows: Sequence[Row]) -> list[tuple[str, ...]]:
             plain = ("", usual if most else "")
             head = table.text(rows[0].number - 1, at)
             head = f"{head}党员" if head == "预备" else head
-            telling = _DENIES.search(head) or _LEAVES.search(head) or (most and _OF_THE_RIGHT.search(head))
+            telling = DENIES.search(head) or LEAVES.search(head) or (most and _OF_THE_RIGHT.search(head))
             asked = f"{head}：" if telling else ""  # a tick says nothing by itself
             if most and usual in _YES and _OF_FULL_MEMBERS.fullmatch(head):  # there no tick says something
                 asked, texts = f"{head}：", [text or "无" for text in texts]
@@ -192,7 +137,7 @@ def doubting_notes(table: Table, rows: Sequence[Row], candidates: Sequence[Candi
     questions = [(at, text) for at, text in over if 8 < len(text) <= _LONGEST and re.search("是否.*(?<!代表)$", text)]
     states = {at for at, text in heads if _STATE.search(text)}
     headed = {at for at, _ in around}
-    leaving = {at: text for at, text in heads if _LEAVES.search(text) and not _POINTS.search(text)}  # 是否退出
+    leaving = {at: text for at, text in heads if LEAVES.search(text) and not _POINTS.search(text)}  # 是否退出
     read = {*rows[0].columns.values()} if rows else ()
     standing = [(at, text) for at, text in (*heads, *questions) if at not in read and _STANDING.search(text)]
     moving = [(at, text) for at, text in heads if _OF_MOVES.search(text)]
@@ -211,23 +156,23 @@ def doubting_notes(table: Table, rows: Sequence[Row], candidates: Sequence[Candi
         gone = min((said for said in replaced if who.name in said), default="")
         named += (one.words for one in aside if one.of is row)
         remarks = [who.remark, *named, *(text for at, text in unread.items() if at in states or at not in headed)]
-        remarks += (text for text in unread.values() if _FAILS.fullmatch(text))
+        remarks += (text for text in unread.values() if FAILS.fullmatch(text))
         moves = (f"{head}：{unread[at]}" for at, head in moving if _MOVES_OUT.fullmatch(unread.get(at, "")))
         remarks += (unread[at] for at, _ in standing if unread.get(at) in _IN_A_WORD)
-        remarks += [who.post] if _DENIES.search(who.post) else []
-        remarks += (text for text in own if len(text) <= 2 * _LONGEST and _GONE.search(text))
+        remarks += [who.post] if DENIES.search(who.post) else []
+        remarks += (text for text in own if len(text) <= 2 * _LONGEST and GONE.search(text))
         posts = (note for text in own if len(text) <= 2 * _LONGEST for note in NOTE.findall(text))
-        remarks += (taken_off := [note for note in posts if _TAKEN_OFF.search(note)])
+        remarks += (taken_off := [note for note in posts if TAKEN_OFF.search(note)])
         remarks += _on_probation(who.introduction.get("awards", ""))
         others = [who.distinction, who.post, *(text for text in unread.values() if len(text) <= _LONGEST)]
         others += (heading for at, heading in leaving.items() if _affirms(unread.get(at, "")))
         others += (text for text in own if re.fullmatch("已?退[出选]", text.strip()))
-        others += (said[0] for text in own if (said := _STRUCK_OFF.search(text)))
+        others += (said[0] for text in own if (said := STRUCK_OFF.search(text)))
         remarks, others = ([_IN_PLACE_OF.sub("", text) for text in texts] for texts in (remarks, others))
         rare = (text for text in remarks if text and common[text] <= max(len(rows) // 2, 1))
         noted = (who.remark, *named, *taken_off)  # what further columns say is quoted under the result
-        unknown = (text for text in rare if (puts_in_doubt if text in noted else _is_no_description)(text))
-        leaves = next(filter(_LEAVES.search, filter(None, (*remarks, *others))), "")
+        unknown = (text for text in rare if (puts_in_doubt if text in noted else is_no_description)(text))
+        leaves = next(filter(LEAVES.search, filter(None, (*remarks, *others))), "")
         known = leaves or gone or next(unknown, "") or _in_brackets(row, who) or odd.get(row.number)
         yield known or barred.get(row.number) or next(moves, who.post if who in unseated else "")
 

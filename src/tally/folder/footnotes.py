@@ -10,8 +10,8 @@ from itertools import chain, islice
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
-from tally.folder.candidate_notes import denies
 from tally.folder.columns import Row
+from tally.folder.leaving_words import denies
 from tally.sheets.table import Table
 
 _SIGNS = frozenset("*＊※△▲★☆#●◆◇○□■")

@@ -14,6 +14,7 @@ from pathlib import Path
 from tally.domain.election import Election
 from tally.domain.problem import Problems, place
 from tally.domain.regex import regex
+from tally.folder.leaving_words import A_VERDICT, BEHIND_A_NAME, OF_A_LIFE, ROUND_A_NAME, leaving
 from tally.folder.roster import ROSTER
 from tally.folder.team import DEPUTIES_SHEET, TEAM_SHEET
 from tally.names.titles import is_likely_name
@@ -24,30 +25,7 @@ _SHEETS, ROWS, COLUMNS = 12, 300, 64  # looked at
 _SMALL = 1 << 18  # bytes of a workbook in which every sheet is read
 _FEW = 2  # people
 PRIVATE = regex("体检|健康|病|处分|廉政|违纪|信访|举报|立案|留置")  # in what a sheet or a file is called
-# Of the candidacy alone: what is said of health or discipline must not reach the hall's screen with a name.
-_LEAVES = regex(
-    "不再?(参选|参加选举|予?提名|作为?候选|列[为入])|退出(?!现役)|[退弃]选|放弃|撤回|剔除|删除|取消.{0,6}资格|辞去候选"
-)
-_MAY_LEAVE = regex("淘汰|落选|被差|差额?[掉下]|调[离出]")  # or did so years ago
-OF_A_LIFE = regex("[上历往]一?届|曾|原单位|原岗")
-_STANDS_NO_MORE = (
-    "不再?(参选|参加(本次)?选举|予?提名(?!为)|(作为|是)候选人)|放弃(参选|提名)|(会前)?[换撤拿][掉下]|退出(本次)?(候选|选举)|退选|撤回提名"
-    "|取消(提名|候选人?资格)|另有任用|退出$"
-)
-_IN_A_CELL = regex(f"(本人|自愿|申请|表示|已|因.{{1,8}}?，?){{0,3}}(?P<words>{_STANDS_NO_MORE})")
-_STRUCK_OFF = regex(r"(?<![不未没予有])(?P<words>取消)\w{2,12}?(候选人?|提名|参选)资格")  # round a name
-_A_VERDICT = regex("(?P<words>[不未](同意|通过|批准)|不合格)(，.*)?$")
 _OF_ANOTHER_VOTE = regex("[党纪]工?委委员|([党纪]委)?副?书记")  # sheets
-
-
-def leaving(text: str) -> str:
-    """Return the words of a heading or a title that say that those below it stand no longer.
-
-    >>> [*map(leaving, ("是否撤回", "上届委员不再提名", "调离时间", "上届是否落选", "不同意票", "处分撤销时间"))]
-    ['撤回', '不再提名', '调离', '', '', '']
-    """
-    said = _LEAVES.search(text) or (None if OF_A_LIFE.search(text) else _MAY_LEAVE.search(text))
-    return said[0] if said else ""
 
 
 def sheets_of_lists(election: Election) -> Iterator[Table]:
@@ -88,12 +66,12 @@ def _in_a_row(row: Collection[str], named: re.Pattern[str]) -> Iterator[tuple[st
     line = "|".join(filter(None, row))[: 50 * COLUMNS].replace(" ", "").replace("\u3000", "")
     for one in () if OF_A_LIFE.search(line) else named.finditer(line):
         behind, *cells = line[one.end() :].split("|")
-        said = _IN_A_CELL.match(behind) or _STRUCK_OFF.match(line, max(one.start() - len("取消"), 0))
+        said = BEHIND_A_NAME.match(behind) or ROUND_A_NAME.match(line, max(one.start() - len("取消"), 0))
         voted = any(cell in ("同意", "通过") for cell in cells)  # then 不同意 heads a figure
         for cell in cells if not behind and line[one.start() - 1 : one.start()] in ("", "|") else ():
             if said or is_likely_name(cell):
                 break
-            said = _IN_A_CELL.match(cell) or (None if voted else _A_VERDICT.match(cell))
+            said = BEHIND_A_NAME.match(cell) or (None if voted else A_VERDICT.match(cell))
         yield from [(one["name"], said["words"])] if said else ()
 
 

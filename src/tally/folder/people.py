@@ -10,8 +10,8 @@ from tally.domain.problem import Problem, error, place, warning
 from tally.domain.regex import regex
 from tally.domain.text_width import quoted
 from tally.folder.above_headings import above_headings
-from tally.folder.candidate_notes import denies
 from tally.folder.columns import Column, Row, Rows, nameless, read_rows
+from tally.folder.leaving_words import denies
 from tally.folder.parted_lists import TAKE_THEM_OUT, others_below
 from tally.names.misnomers import misnomers
 from tally.names.normalise import normalise

@@ -15,9 +15,10 @@ from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.people import YEAR, Candidate, Person, TeamMember
 from tally.domain.problem import Problem, Problems, Severity, error, errors_among, place, warning
-from tally.folder.candidate_notes import denies, puts_in_doubt, speaks_against, unread_notes
+from tally.folder.candidate_notes import unread_notes
 from tally.folder.columns import Cells, Column, Row, month_of
 from tally.folder.footnotes import footnotes
+from tally.folder.leaving_words import denies, puts_in_doubt, speaks_against
 from tally.folder.mentions import left_out, mentions
 from tally.folder.people import read_people
 from tally.folder.team import DEPUTIES_SHEET, TEAM_SHEET, read_names, read_team

@@ -14,18 +14,16 @@ from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problem, Severity, place, warning
 from tally.domain.regex import regex
-from tally.folder.candidate_notes import puts_in_doubt
 from tally.folder.further_sheets import (
     COLUMNS,
-    OF_A_LIFE,
     ROWS,
     beside_the_roster,
     further_sheets,
-    leaving,
     lists_ballots,
     said_to_leave,
     sheets_of_lists,
 )
+from tally.folder.leaving_words import OF_A_LIFE, leaving, puts_in_doubt
 from tally.names.normalise import name_key
 from tally.sheets.table import Table
 

@@ -15,7 +15,7 @@ from tally.domain.election import Contest
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
-from tally.folder.candidate_notes import speaks_against
+from tally.folder.leaving_words import speaks_against
 from tally.names.normalise import NOTE, name_key
 from tally.sheets.grid import Grid
 

@@ -46,7 +46,7 @@ from tally.domain.message import Message, say
 from tally.domain.problem import Problem, info, warning
 from tally.domain.regex import regex
 from tally.domain.text_width import quoted
-from tally.folder.candidate_notes import speaks_against
+from tally.folder.leaving_words import speaks_against
 from tally.names.brackets import describes
 from tally.sheets.grid import Grid
 from tally.sheets.table import address

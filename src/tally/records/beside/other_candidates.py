@@ -16,8 +16,8 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, place, warning
 from tally.domain.regex import regex
 from tally.folder.bars import surely_bars
-from tally.folder.candidate_notes import speaks_against
 from tally.folder.election import FILE
+from tally.folder.leaving_words import speaks_against
 from tally.folder.roster import ROSTER
 from tally.folder.seats_said import out_of, to_elect
 from tally.names.normalise import name_key

@@ -94,6 +94,11 @@ class ContestResult:
     could_change: bool = False
     struck_out: frozenset[int | str] = frozenset()  # who has votes, and may not be elected
 
+    @property
+    def teams(self) -> tuple[Pile, ...]:
+        """Its piles, each in its parts where a column 组别 names several."""
+        return tuple(team for pile in self.piles for team in (pile.teams.values() if len(pile.teams) > 1 else (pile,)))
+
 
 @frozen
 class Canvass:

@@ -34,8 +34,7 @@ def bundles(canvass: Canvass, said: Sequence[Problem], *, trial: bool) -> Iterat
 def _counted_twice(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Problem]:
     """Ask about a pile, or a team that a column names, whose approvals are those of other ballots."""
     for result in () if any(one.code == "T322" for one in (*said, *canvass.remarks)) else canvass.results:
-        teams = (team for pile in result.piles for team in (pile.teams.values() if len(pile.teams) > 1 else (pile,)))
-        piles = [pile for pile in teams if not is_distinct(canvass.election, pile.name)]
+        piles = [pile for pile in result.teams if not is_distinct(canvass.election, pile.name)]
         figures = [
             Approvals(pile.count.ballots, pile.count.valid, tuple(who.approve for who in pile.count.candidates), (at,))
             for at, pile in enumerate(piles)

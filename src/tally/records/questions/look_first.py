@@ -247,6 +247,5 @@ def _unlike(canvass: Canvass, result: ContestResult, said: Sequence[Problem]) ->
     """Yield the piles, or the teams in them, whose deciding figure is far from the others', though not far enough for
     a warning."""
     if not any(is_told(pile, canvass, said) for pile in result.piles):
-        teams = tuple(team for pile in result.piles for team in (pile.teams.values() if pile.teams else (pile,)))
-        odd = [*rather_unlike(result)] or rather_unlike(replace(result, piles=teams))
+        odd = [*rather_unlike(result)] or rather_unlike(replace(result, piles=result.teams))
         yield from (say("先核对 {pile}：{found}。", pile=one.place, found=one.found) for one in odd)

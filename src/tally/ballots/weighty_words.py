@@ -7,11 +7,13 @@ from itertools import islice
 
 from tally.domain.regex import regex
 from tally.domain.text_width import quoted
+from tally.folder.leaving_words import STANDS_NO_MORE
 
 _UNDOES = regex(
     "[录填写记抄弄][反错串]|[反串]了|[漏错多少][录计]|剔除|作废|存疑|退出|不再[作参是]|对调|颠倒|[互调]换|错了?一?[行列格位]|未盖"
     "|另[表行]统?计|未录|没有?(来得及)?录(?![错反串重])"
-    "|不参加(本次)?选举|放弃|取消.{0,8}资格|没盖|演练|复印件|列席.{0,4}投[了的]|(应选|[应实]到)改为|三分之二.{0,8}当选|当选.{0,16}三分之二"
+    f"|{STANDS_NO_MORE}"
+    "|放弃|取消.{0,8}资格|没盖|演练|复印件|列席.{0,4}投[了的]|(应选|[应实]到)改为|三分之二.{0,8}当选|当选.{0,16}三分之二"
 )
 _COUNTS = regex(r"[\d两二三四五六七八九十几]\s*(张|号?票)|另有|迟到|更正|应[为是]|^(备?注|说明)[:：]")
 _NOTHING_AMISS = regex("(无(?![效法])|没有(?!录(?![错反串重]))|未发现|剩余)[^，,。；;]*")
@@ -55,8 +57,8 @@ def bears_on_the_count(name: str) -> bool:
 def weight(text: str) -> int:
     """Return `UNDOES` for words that take something back, 1 for those that count ballots or people, else nought.
 
-    >>> [weight(text) for text in ("两列录反了", "七八两格反了", "另有4名代表", "无错录、漏录")]
-    [2, 2, 1, 0]
+    >>> [weight(text) for text in ("两列录反了", "七八两格反了", "丁四退选", "另有4名代表", "无错录、漏录")]
+    [2, 2, 2, 1, 0]
     """
     undone = _UNDOES.search(_NOTHING_AMISS.sub("", text[:_LONGEST]))
     return UNDOES if undone else int(bool(_COUNTS.search(text[:_LONGEST])))

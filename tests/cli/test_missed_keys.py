@@ -73,3 +73,21 @@ def test_teams_too_small_to_show_a_habit_alone(
 def test_a_hall_too_small_to_show_a_habit(tmp_path: Path) -> None:
     said = counted(tmp_path, [*[FOR_ONE, FOR_THE_OTHER] * 5, "○○○○○○○×_", *[FOR_THE_OTHER, FOR_ONE] * 5]).err
     assert ("已写入" in said, ASKED in said) == (True, False), said
+
+
+@pytest.mark.parametrize(("full", "asked"), [(1, True), (0, False)])
+def test_a_row_moved_to_the_right_that_lost_an_approval(full: int, asked: bool, tmp_path: Path) -> None:
+    odd = ["_○○○○○○×○"] * full + ["_○○○○○○××"] * (3 - full)  # alone, these may have been passed over
+    assert (ASKED in counted(tmp_path, a_hall(1, *odd)).err) == asked
+
+
+@pytest.mark.parametrize(("places", "asked"), [((40, 41, 42), True), ((20, 41, 90), False)])
+def test_short_rows_that_follow_one_another_where_cells_are_left_empty(
+    places: tuple[int, ...], asked: bool, tmp_path: Path
+) -> None:
+    ballots = [*a_hall(0), *Random(2).sample(a_hall(-1), 63)]
+    for at, gap in zip((5, 60, 75, 100), (1, 2, 3, 4), strict=True):
+        ballots.insert(at, f"{'○' * gap}_{'○' * (7 - gap)}×")
+    for at in places:
+        ballots.insert(at, "○○○○○×○×_")
+    assert (ASKED in counted(tmp_path, ballots).err) == asked

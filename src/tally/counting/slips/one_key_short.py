@@ -8,13 +8,17 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 import numpy as np
+import numpy.typing as npt
 
 from tally.ballots.traces.filled_rows import is_a_habit
 from tally.counting.slips.choices import Choices
+from tally.counting.slips.rare_runs import is_rare_run, runs_of
+from tally.domain.ballot import Batch
 from tally.domain.legend import Mark
 
 TELLING = 30  # ballots that show a typist's habit; smaller piles show it together
 _FEWEST = 8  # ballots of a pile
+_ENDS = 2  # of a row
 
 
 def one_key_short(pile: Choices) -> Iterator[tuple[int, list[int], list[int]]]:
@@ -33,13 +37,22 @@ def one_key_short(pile: Choices) -> Iterator[tuple[int, list[int], list[int]]]:
             gained, lost = [*gained, *(at for at, on in enumerate((*typed, strayed)) if on)], []
         yield ballot, [columns[at] for at in gained], [columns[at] for at in lost]
     for order in (columns, columns[::-1]):
-        short = alone & empty[order[-1]]
-        if is_a_habit(short, empty[order[1:-1]], batch.first_of_rows(), among=TELLING * (batch.ballots < TELLING)):
-            # A first cell that leaves a choice unused was passed over, and nothing has moved.
-            for ballot in (one for one in np.flatnonzero(short).tolist() if order is columns or not pile.room(one)):
-                typed = (batch.marks[order[:-1], ballot] == int(Mark.APPROVE)).tolist()
-                gained, lost = _moved_back(typed, pile.room(ballot))
-                yield ballot, [order[at] for at in gained], [order[at] for at in lost]
+        short = _standing_out(alone & empty[order[-1]], empty[order[1:-1]], batch)
+        # First cells that all leave a choice unused were passed over, and nothing has moved.
+        for ballot in short if order is columns or not all(map(pile.room, short)) else ():
+            typed = (batch.marks[order[:-1], ballot] == int(Mark.APPROVE)).tolist()
+            gained, lost = _moved_back(typed, pile.room(ballot))
+            yield ballot, [order[at] for at in gained], [order[at] for at in lost]
+
+
+def _standing_out(short: npt.NDArray[np.bool_], empty: npt.NDArray[np.bool_], batch: Batch) -> list[int]:
+    """Return the `short` ballots where the inner cells are seldom `empty`; else those that lie together."""
+    if is_a_habit(short, empty, batch.first_of_rows(), among=TELLING * (batch.ballots < TELLING)):
+        return [*map(int, np.flatnonzero(short))]
+    runs = runs_of(short) if batch.nth is None else []
+    rare = (run for run in runs if is_rare_run(len(run), int(short.sum()), batch.ballots, _ENDS))
+    # Counters lay the ballots with an empty cell together, whichever it is.
+    return [at for run in rare if not empty[:, max(run.start - 1, 0) : run.stop + 1].any() for at in run]
 
 
 def _moved_back(typed: Sequence[bool], room: int, *, last: bool = False) -> tuple[list[int], list[int]]:

@@ -14,6 +14,7 @@ from tally.domain.problem import Problem
 from tally.records.questions.at_stake import is_told
 from tally.records.questions.bundles import bundles
 from tally.records.questions.deciding_runs import deciding_runs
+from tally.records.questions.empty_in_a_row import cleared_cells
 from tally.records.questions.fewer_ballots import (
     fewer_entitled,
     just_over_half,
@@ -64,6 +65,7 @@ def about_the_elected(canvass: Canvass, record: Mapping[str, Any], *, trial: boo
         lone_abstentions,
         missed_tabs,
         missed_keys,
+        cleared_cells,
     ):
         problems += ask(read, tuple(problems))
     problems += lines_again(canvass, tuple(problems))

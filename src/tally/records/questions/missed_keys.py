@@ -33,7 +33,7 @@ def missed_tabs(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Problem]:
 def missed_keys(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Problem]:
     """Ask about rows that are one cell short where moving them back may elect another (T888). The rows of all piles
     count together: every team has a typist."""
-    what = say("别的票都是填满的，这几张只有行末或行首一格是弃权：要是少按、多按了一键，别的符号都错了一列")
+    what = say("与别的票不同，这几张只有行末或行首一格是弃权：要是少按、多按了一键，别的符号都错了一列")
     for result in canvass.results:
         piles = _filled_throughout(result.piles)
         rows = [one for pile in piles for one in pile.withheld]

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from operator import ne
+from operator import itemgetter, ne
 
 import numpy as np
 
@@ -33,13 +33,16 @@ def of_ballots(batch: Batch, contest: Contest) -> tuple[int, ...]:
 
 
 def of_figures(pile: Tallied, contest: Contest) -> tuple[int, ...]:
-    """Return where each candidate stands in a tally sheet, unless that lists them by their votes."""
+    """Return where each candidate stands in a tally sheet, unless that lists them by their votes. Names that a program
+    has sorted, or that were pasted from the list, do not stand so for their votes."""
     listed = {who: at for at, (who, _) in enumerate(pile.places)}
     lines = tuple(listed.get(who.key, 0) for who in contest.candidates)
     votes = [one.approve for _, one in sorted(zip(lines, pile.count.candidates, strict=True), key=lambda two: two[0])]
     names = [name for _, name in sorted(zip(lines, (who.name for who in contest.candidates), strict=True))]
     ranked = votes == sorted(votes, reverse=True) and sum(map(ne, lines, sorted(lines))) > 2  # two may have slipped
-    return () if ranked and not sorted_by_a_program(names) else lines
+    as_listed = [who.listed for _, who in sorted(zip(lines, contest.candidates, strict=True), key=itemgetter(0))]
+    pasted = len(names) >= _SURNAMES and as_listed == [*range(len(names))]
+    return () if ranked and not (pasted or sorted_by_a_program(names)) else lines
 
 
 def sorted_by_a_program(names: Sequence[str]) -> bool:

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 from itertools import compress
 from math import factorial, prod
 
@@ -29,29 +30,67 @@ def ranked_figures(result: ContestResult, *, listed: bool) -> Iterator[Message]:
     """
     people = result.contest.candidates
     sheets = [pile for pile in result.piles if not pile.seen and pile.columns]
-    ranked = [is_ranked(_votes([pile], pile.lines)) for pile in sheets]
+    yield from [*_half_sorted(result, sheets, listed=listed)] or _half_sorted(result, _totals(sheets), listed=listed)
+    yield from _one_team_sorted(result, [pile for pile in sheets if not is_ranked(_votes([pile], pile.lines))])
+    for pile in () if listed else sheets:  # beside a list, T219 says so
+        if sorted_by_a_program([people[who].name for who in pile.lines]):
+            yield _by_a_program(pile)
+
+
+def _by_a_program(pile: Pile) -> Message:
+    return say(
+        "对一下签了字的计票单：{pile} 的姓名像是表格软件排过序的。要是只排了姓名一列，票数就安错了人。", pile=pile.name
+    )
+
+
+def _half_sorted(result: ContestResult, sheets: Sequence[Pile], *, listed: bool) -> Iterator[Message]:
+    """Ask about ranked figures that the other sheets do not bear out, beside names in an order of their own."""
+    people = result.contest.candidates
+    ranked = [is_ranked(_votes([pile], pile.lines)) or is_ranked(_against(pile)) for pile in sheets]
     others = [pile for pile, is_so in zip(sheets, ranked, strict=True) if not is_so]
     for pile in compress(sheets, ranked):
-        borne_out = others and _ahead([pile], result) == _ahead(others, result)
-        if not borne_out and _by_strokes([people[who].name for who in pile.lines]):
+        names = [people[who].name for who in pile.lines]
+        if others and _ahead([pile], result) == _ahead(others, result):
+            continue
+        if _by_strokes(names):
             yield say(
                 "对一下签了字的计票单：{pile} 的票数正好按多少排，姓名（最前面的几名不算）却像是按姓氏笔画排的。"
                 "要是只排了其中一半，票数就安错了人。",
                 pile=pile.name,
             )
-        elif not borne_out and listed and pile.lines == sorted(pile.lines) and _are_ranked_ahead(pile, result):
+        elif listed and pile.lines == sorted(pile.lines) and _are_ranked_ahead(pile, result):
             yield say(
                 "对一下签了字的计票单：{pile} 的票数正好按多少排，姓名却是选票上的次序。"
                 "要是只排了票数，票数就安错了人。",
                 pile=pile.name,
             )
-    yield from _one_team_sorted(result, others)
-    for pile in () if listed else sheets:  # beside a list, T219 says so
-        if sorted_by_a_program([people[who].name for who in pile.lines]):
+        elif (
+            listed
+            and [people[who].listed for who in pile.lines] == sorted(pile.lines)
+            and _are_ranked_ahead(pile, result)
+        ):
             yield say(
-                "对一下签了字的计票单：{pile} 的姓名像是表格软件排过序的。要是只排了姓名一列，票数就安错了人。",
+                "对一下签了字的计票单：{pile} 的票数正好按多少排，姓名却是名单上的次序。"
+                "要是只排了票数，票数就安错了人。",
                 pile=pile.name,
             )
+        elif listed and sorted_by_a_program(names):
+            yield _by_a_program(pile)
+
+
+def _totals(teams: Sequence[Pile]) -> list[Pile]:
+    """Return each sheet with the teams that stand side by side in it added up: people sort by the total."""
+    sheets: dict[tuple[str, tuple[int, ...]], list[Pile]] = {}
+    for pile in teams:
+        sheets.setdefault((pile.name.rpartition(" › ")[0], (*pile.lines,)), []).append(pile)
+    return [
+        replace(first, name=name, count=sum((pile.count for pile in rest), first.count)) if rest else first
+        for (name, _), (first, *rest) in sheets.items()
+    ]
+
+
+def _against(pile: Pile) -> list[int]:
+    return [pile.count.candidates[who].oppose for who in pile.lines]
 
 
 def _one_team_sorted(result: ContestResult, unranked: Sequence[Pile]) -> Iterator[Message]:

@@ -70,3 +70,10 @@ def test_what_the_program_wrote_is_not_said(tmp_path: Path) -> None:
     for more in ((), ("--out", "打印")):
         assert tally("report", "--format", "docx,txt,xlsx", *more, cwd=tmp_path).status == 0
     assert "注意" not in counted(tmp_path)
+
+
+@pytest.mark.parametrize(("text", "told"), [("7、9号甲乙录反了", True), ("3号箱在二楼", False)])
+def test_a_note_that_corrects_ballots_by_their_numbers_alone(text: str, told: bool, tmp_path: Path) -> None:
+    (a_whole_folder(tmp_path) / "out").mkdir()
+    (tmp_path / "out" / "更正.txt").write_text(text, encoding="utf-8")
+    assert ("T889  out/更正.txt" in tally("count", "ballots.xlsx", cwd=tmp_path).err) == told

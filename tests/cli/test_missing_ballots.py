@@ -154,3 +154,11 @@ def test_a_file_called_after_a_range_that_it_does_not_fill(name: str, asked: boo
     a_workbook(tmp_path / "其余.xlsx", {"党委委员": rows[:31]})
     run = tally("count", ".", "--seats", 3, cwd=tmp_path)
     assert ("这张表录入的是49张" in run.err) == asked, run.err
+
+
+def test_a_file_in_a_folder_below_those_of_the_others_is_named(town: Path) -> None:
+    (town / "ballots" / "练习").mkdir(parents=True)
+    for name, home in (("一组", "ballots"), ("二组", "ballots/练习"), ("四组", "ballots")):
+        (town / f"{name}.xlsx").rename(town / home / f"{name}.xlsx")
+    run = tally("count", "ballots", cwd=town)
+    assert (run.status, "没有给出 ballots/练习/二组.xlsx" in run.err) == (1, True)

@@ -168,7 +168,7 @@ def _clues(
     if lacking < 0:
         return say("核对有没有重复的选票：{files}；", files=first_few(given))
     known = {*map(called, files)}
-    beside = {file for file in ballot_files_beside(election, files) if called(file) not in known}
+    beside = {file for file in ballot_files_beside(election, files, below=True) if called(file) not in known}
     names = {part for pile in piles for part in (*pile.name.split(" › "), *pile.teams)} - {contest.office}
     numbers = numbers_lacking(election, piles, lacking, to_the_end=True, office=contest.office)
     stems = {PurePosixPath(name).stem.translate(_FIGURES) for name in names | beside}

@@ -15,7 +15,7 @@ from tally.ballots.by_hand.which_ballots import may_state, other_statements
 from tally.ballots.notes.other_seats import other_seats_in
 from tally.ballots.notes.spread_notes import lists_void
 from tally.ballots.remarks import speaks_of_ballots
-from tally.ballots.weighty_words import bears_on_the_count
+from tally.ballots.weighty_words import UNDOES, bears_on_the_count, weight
 from tally.domain.count import AnyPile
 from tally.domain.election import Election
 from tally.domain.kinds import Stage
@@ -61,12 +61,23 @@ def concerns_the_count(path: Path, election: Election) -> bool:
     printed = path.suffix.lower() != ".txt" and A_BALLOT_PAPER.fullmatch(path.stem)
     named = rf"({names})\D{{0,8}}\d+票|{_gone(names)}" if is_a_usual_paper(path) or printed else names
     if not (names and re.search(named, text)):
+        if not is_a_usual_paper(path) and any(map(_corrects_by_number, text.splitlines())):
+            return True
         lines = [line for line in text.splitlines() if "票" in line]
         return any(
             speaks_of_ballots(line[:200]) or lists_void(line) or _RULED_ANEW.search(line[:200]) for line in lines
         )
     # An entry saved as text is held against the count like any other.
     return path.suffix.lower() != ".txt" or not read_ballot_file(election, SheetPath(path), entry=True).piles
+
+
+def _corrects_by_number(line: str) -> bool:
+    """Whether a line takes something back of numbered things, which in this folder are ballots.
+
+    >>> [*map(_corrects_by_number, ("7、27号何陈录反了", "3号箱在二楼", "录反了的要重录"))]
+    [True, False, False]
+    """
+    return re.search(r"\d号(?![文箱楼桌])", line[:200]) is not None and weight(line) == UNDOES
 
 
 def on_leaving(path: Path, election: Election) -> list[str]:

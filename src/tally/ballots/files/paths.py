@@ -106,11 +106,13 @@ def _inside(folder: Path, own: Collection[Path]) -> list[Path]:
     return sorted(path for path in files if (path.resolve() if path.is_symlink() else home / path.name) not in theirs)
 
 
-def ballot_files_beside(election: Election, files: Iterable[str]) -> set[str]:
-    """Return the other files in the folders of some ballot files that may hold ballots; all as records name them."""
+def ballot_files_beside(election: Election, files: Iterable[str], *, below: bool = False) -> set[str]:
+    """Return the other files in the folders of some ballot files, or also right `below` a folder of ballots, that
+    may hold ballots; all as records name them."""
     given = {election.folder / file for file in files}
     known = {*_own(election).values(), *given}
     folders = {path.parent for path in given if path.is_file()}
+    folders |= {path for folder in folders - {election.folder} if below for path in folder.iterdir() if path.is_dir()}
     others = {path for folder in folders for path in folder.iterdir() if path.suffix.lower() in SUFFIXES} - known
     linked = {path.resolve() for path in known} if others else ()
     return {shown_path(path, election.folder) for path in others if _is_ballots(path) and path.resolve() not in linked}

@@ -6,8 +6,9 @@ from pathlib import Path
 
 import pytest
 
-from building import NAMES, TEN, a_folder, a_whole_folder, a_workbook, ballot_rows
+from building import NAMES, TEN, a_box, a_contest, a_folder, a_whole_folder, a_workbook, ballot_rows
 from running import tally
+from tally.counting.slips.given_up import beyond_the_name
 
 pytestmark = pytest.mark.long
 STEPS = ("奏国歌", "宣读选举办法", "通过监票人名单", "检查票箱并加封", "分发选票", "休息五分钟", "宣布选举结果")
@@ -53,3 +54,32 @@ def test_a_log_with_a_step_that_is_not_usual(step: str, tmp_path: Path) -> None:
     run = tally("count", "b.xlsx", cwd=with_a_log(tmp_path, *STEPS, step))
     assert ("有1处文字" in run.err, step in run.err) == (True, True)
     assert tally("count", "b.xlsx", "--verbose", cwd=tmp_path).account.count(step) == 1
+
+
+def test_a_second_spelling_that_is_like_no_name(tmp_path: Path) -> None:
+    names = ("前夏至", "钱夏至", "钱夏至")
+    a_whole_folder(tmp_path, [*((*"○○××", name, "○") for name in names), *TEN])
+    said = tally("count", "ballots.xlsx", cwd=tmp_path).err
+    assert (said.count("T269"), "钱夏至" in said) == (1, True)
+
+
+def test_two_names_exchanged_beside_their_posts(tmp_path: Path) -> None:
+    names, posts = (*NAMES, "戊五"), ("镇长", "副镇长", "组织委员", "宣传委员", "武装部长")
+    folder = a_folder(tmp_path, names=names, seats=4, present=60)
+    a_workbook(folder / "candidates.xlsx", {"党委委员": [("姓名", "单位及职务"), *zip(names, posts, strict=True)]})
+    lines = zip((*names[:3], names[4], names[3]), posts, (55, 58, 56, 33, 37), strict=True)
+    rows = [("候选人姓名", "单位及职务", "赞成", "不赞成", "弃权"), *((*line, 60 - line[2], 0) for line in lines)]
+    a_workbook(folder / "b.xlsx", {"党委委员": [*rows, ("领回", "", 60), ("有效", "", 60), ("无效", "", 0)]})
+    assert tally("count", "b.xlsx", cwd=folder).err.count("T219") == 1
+
+
+@pytest.mark.parametrize(("at_first", "given_up"), [([], True), ([("钱夏至", "")], False)])
+def test_a_name_whose_sign_was_typed_only_later(at_first: list[tuple[str, str]], given_up: bool) -> None:
+    written = [("○○××", [] if at % 3 else [("钱夏至", "○")] if at > 60 else at_first) for at in range(120)]
+    assert any(beyond_the_name(a_box(a_contest(3, "ABCD"), written))) == given_up
+
+
+def test_attendance_below_the_ballots(tmp_path: Path) -> None:
+    a_workbook(a_folder(tmp_path) / "b.xlsx", {"党委委员": [*ballot_rows(TEN), (), ("实到代表", 12)]})
+    run = tally("count", "b.xlsx", cwd=tmp_path)
+    assert (run.status, "T878" in run.err, "T343" in run.err) == (0, True, False)

@@ -64,10 +64,11 @@ def is_signed_below(grid: Grid, row: int, number: int | None) -> bool:
 
 
 def is_labelled(label: str, value: str) -> bool:
-    """Whether two cells are a number of ballots or a signature, behind what it is: 无效票 | 0, 计票人 | 张敏."""
+    """Whether two cells are a number or a signature, behind what it is: 无效票 | 0, 计票人 | 张敏."""
     label, value = label.strip(), value.strip()
     if (number := value.removesuffix("张")).isdecimal():
-        return not is_remark(label) and is_remark(f"{label}{number}张") and not _DIGIT.search(label)
+        stated = any(is_remark(f"{label}{number}{unit}") for unit in "张名")
+        return stated and not is_remark(label) and not _DIGIT.search(label)
     return is_remark(label) and label.rstrip(":：").endswith(("人", "员")) and is_likely_name(value)
 
 

@@ -110,11 +110,14 @@ def in_letters(canvass: Canvass) -> Iterator[Problem]:
             yield warning("T269", result.contest.office, found, _BY_HAND)
 
 
-def nobodys(canvass: Canvass) -> Iterator[Problem]:
-    """Warn of words written in that hardly are a name (T269): 不详 hides somebody's vote, 无意见 makes an overvote."""
+def nobodys(canvass: Canvass, said: Sequence[Problem] = ()) -> Iterator[Problem]:
+    """Warn of words written in that hardly are a name (T269): 不详 hides somebody's vote, 无意见 makes an overvote.
+    One that is `said` to be near a name is a slip of the input method."""
+    near = {one.found.values.get("name") for one in said}
     for result in canvass.results if canvass.election.roster is None else ():
         names = sorted(result.count.spellings.values()) if result.count else []
-        if odd := [name for name in names if has_chinese(name) and name[1:] and not is_like_a_name(name)]:
+        words = (name for name in names if has_chinese(name) and name[1:] and name not in near)
+        if odd := [name for name in words if not is_like_a_name(name)]:
             found = say("另选他人里的{names}不像姓名，已各算作一个人", names=tuple(odd[:SHOWN_AT_MOST]))
             remedy = say("没有另选的，清空这一格；看不清的填“无法辨认”；是姓名的，不用改")
             yield warning("T269", result.contest.office, found, remedy)

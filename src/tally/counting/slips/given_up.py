@@ -21,9 +21,10 @@ def beyond_the_name(batch: Batch) -> Iterator[tuple[str, list[int]]]:
     """
     written: dict[str, set[int]] = defaultdict(set)
     for name in batch.write_ins:
-        if name.key and name.choice is Choice.APPROVED:
+        if name.key:  # with whatever sign: the typist has not given up there
             written[name.key].add(name.ballot)
-    for key, ballots in written.items():
+    approved = {name.key for name in batch.write_ins if name.choice is Choice.APPROVED}
+    for key, ballots in ((key, ballots) for key, ballots in written.items() if key in approved):
         first, last, times = min(ballots), max(ballots), len(ballots)
         length = last - first + 1
         places = batch.ballots - length + 1

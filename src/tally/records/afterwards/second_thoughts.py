@@ -72,10 +72,10 @@ def second_thoughts(
     election = canvass.election
     files = [*dict.fromkeys(file["path"] for file in record["inputs"] if file["role"] in ("ballots", "second"))]
     problems = [
-        *strangers(canvass),
+        *(near := strangers(canvass)),
         *surnames_alone(canvass),
         *in_letters(canvass),
-        *nobodys(canvass),
+        *nobodys(canvass, near),
         *not_counted(election, record, told, canvass.remarks),
         *about_the_elected(canvass, record, trial=trial),
     ]

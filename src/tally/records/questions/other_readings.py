@@ -15,7 +15,7 @@ from tally.counting.canvass import Canvass, ContestResult
 from tally.counting.positions import sorted_by_a_program
 from tally.domain.election import Contest, Election
 from tally.domain.message import Message, say
-from tally.domain.problem import Problem, info, warning
+from tally.domain.problem import Problem, Severity, info, warning
 from tally.records.printed.paper_index import said_before, statements
 from tally.records.printed.printed_order import last_order, orders_printed
 from tally.records.questions.at_stake import Votes, concerned, votes_of
@@ -40,7 +40,8 @@ def other_readings(canvass: Canvass, record: Mapping[str, Any]) -> Iterator[Prob
     for result in canvass.results:
         if result.count is not None:
             votes = votes_of(result.count)
-            yield from (*_other_order(result, votes, printed), *_other_people(result.contest, printed))
+            yield from (one for one in _other_order(result, votes, printed) if not _names_moved(one.place, canvass))
+            yield from _other_people(result.contest, printed)
             yield from _other_attendance(
                 result, votes, {**printed, **_checked_in(out, present, record)}, canvass.election
             )
@@ -144,6 +145,12 @@ def _other_order(result: ContestResult, votes: Votes, printed: Printed) -> Itera
     for where, people in _by_position(result, votes, printed):
         found = say("姓名的顺序与选票上或别的组的不同；要是照位置录的，关系到{names}是否当选", names=people)
         yield warning("T219", where, found, say("拿几张原票对照：照位置录的，改正表头；照姓名录的，不用改"))
+
+
+def _names_moved(pile: str, canvass: Canvass) -> bool:
+    """Whether reading a pile has warned already that its names do not go with what stands beside them (T219)."""
+    warned = (one for one in canvass.remarks if one.code == "T219" and one.severity is Severity.WARNING)
+    return any(one.place.startswith(f"{pile} › ") for one in warned)
 
 
 def _other_people(contest: Contest, printed: Printed) -> Iterator[Problem]:

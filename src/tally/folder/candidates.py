@@ -23,6 +23,7 @@ from tally.folder.columns import Column, Row
 from tally.folder.odd_rows import (
     after_a_gap,
     after_the_end,
+    beyond_the_numbers,
     headed_again,
     listed_twice,
     not_printed,
@@ -127,7 +128,14 @@ def read_candidates(table: Table, leaders: Sequence[str] = (), kind: Kind = Kind
     problems += [*listed_twice(table, rows)] or spelt_twice(table, rows)
     unsaid = [row for row in rows if row.number not in said]
     problems += next(
-        filter(None, ([*ask(table, unsaid)] for ask in (odd_rows, specimens, signed_by_a_counter, not_printed))), []
+        filter(
+            None,
+            (
+                [*ask(table, unsaid)]
+                for ask in (odd_rows, specimens, signed_by_a_counter, not_printed, beyond_the_numbers)
+            ),
+        ),
+        [],
     )
     problems += (
         () if said else [*headed_again(table, rows)] or [*after_the_end(table, rows)] or after_a_gap(table, rows)

@@ -13,7 +13,8 @@ from tally.folder.columns import Row, month_of
 from tally.folder.people import FULL_ROWS
 from tally.names.normalise import name_key
 from tally.names.similar import is_respelt, same_sound
-from tally.sheets.annotations import NO_MORE
+from tally.names.titles import is_likely_name
+from tally.sheets.annotations import NO_MORE, OTHER_WORK, WORK
 from tally.sheets.table import Table
 
 _LEADERS = 3
@@ -22,6 +23,7 @@ _OF_A_COMMITTEE = 40  # people; among the hundreds of a list of delegates some a
 _PARTICULARS = ("gender", "born", "position", "distinction")
 _IDENTITY = regex(r"[1-9]\d{5}(19|20)\d{9}[\dXx]")
 _COUNTS_VOTES = regex("(大会)?总?[监计唱记]票[人员]|[填制]表人")
+_MADE_IT = regex(rf"(\w{{2,3}}?)({WORK}|{OTHER_WORK}|[制审填])")  # 罗白云填报, without a space
 _OF_EXAMPLES = ("张三", "李四", "王五")
 _NO_PERSON_S = {
     "gender": regex(r"\d{5}|男\W女|[Xx×＊*]{2}"),
@@ -71,12 +73,27 @@ def after_a_gap(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
 
 
 def signed_by_a_counter(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
-    """Warn of somebody at the end of a list whose post is to count the votes (T281): that is who signed it."""
+    """Warn of somebody at the end of a list whose post is to count the votes, or who made it (T281): that is who
+    signed it."""
     for row in rows[-_LEADERS:]:
         if _COUNTS_VOTES.fullmatch(role := row["position"].strip() or row["post"].strip()):
             found = say("{name}写着是“{role}”，像是签名，却算作了候选人", name=quoted(row["name"]), role=role)
             where = table.place(row.number, row.columns["name"])
             yield warning("T281", where, found, say("不是名单上的人，删去这一行"))
+        elif (made := _MADE_IT.fullmatch(row["name"].strip())) and not is_likely_name(made[0]):
+            found = say("{name}写着是“{role}”，像是签名，却算作了候选人", name=made[1], role=made[2])
+            where = table.place(row.number, row.columns["name"])
+            yield warning("T281", where, found, say("不是名单上的人，删去这一行"))
+
+
+def beyond_the_numbers(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
+    """Warn of a last person who has no 序号 where all others are numbered through (T278): a reserve is noted so."""
+    for at in range(rows[-1].columns["name"]) if _LEADERS < len(rows) <= _OF_A_COMMITTEE else ():
+        last = rows[-1]
+        if [table.text(row.number, at).strip() for row in rows] == [*map(str, range(1, len(rows))), ""]:
+            found = say("前面的人都有序号，最后的“{name}”没有，也算作了候选人", name=quoted(last["name"]))
+            remedy = say("不是候选人的，删去这一行；是的，补上序号")
+            yield warning("T278", table.place(last.number, last.columns["name"]), found, remedy)
 
 
 def not_printed(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
@@ -122,6 +139,11 @@ def spelt_twice(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
                 found = say("{name}与{other}读音和出生年月都相同，算作了两名候选人", **names)
                 remedy = say("是同一个人的，删去一行；是两个人的，不用改")
                 yield warning("T281", table.place(row.number, row.columns["name"]), found, remedy)
+            elif is_respelt(key, other) and _is_abridged(first["position"], row["position"]):
+                names = {"name": row["name"], "other": first["name"]}
+                found = say("{name}与{other}读音相同，职务也像是同一个，算作了两名候选人", **names)
+                remedy = say("是同一个人的，删去一行；是两个人的，不用改")
+                yield warning("T281", table.place(row.number, row.columns["name"]), found, remedy)
             continue
         described = all(one["born"] and one["position"] for one in (first, row))
         alike = len({*key} & {*other}) >= max(len(key), len(other)) - 1
@@ -133,6 +155,17 @@ def spelt_twice(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
             )
             remedy = say("是同一个人的，删去一行；是两个人的，各写上出生年月或单位及职务")
             yield warning("T281", table.place(row.number, row.columns["name"]), found, remedy)
+
+
+def _is_abridged(*posts: str) -> bool:
+    """Whether one post is the other with some characters left out.
+
+    >>> _is_abridged("陈村党支部书记", "陈村书记"), _is_abridged("陈村书记", "东村书记"), _is_abridged("镇长", "副镇长")
+    (True, False, False)
+    """
+    short, long = sorted(posts, key=len)
+    rest = iter(long)
+    return short.count("副") == long.count("副") and all(letter in rest for letter in short)
 
 
 def _differ(column: str, one: str, other: str) -> bool:

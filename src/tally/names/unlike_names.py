@@ -16,6 +16,7 @@ from tally.names.numbered_people import misnumbered_people
 from tally.names.titles import is_likely_name
 
 _ADORNED = regex(r"同志$|(?<![!-~])\W+$|^\W+(?![!-~])")  # 陈大雪*, △陈大雪
+_FLAGGED = regex("[*＊△▲★☆※#]$")  # a reserve, or somebody of whom a footnote speaks
 _LONGEST_LIST = 60  # characters
 _FIRST = (  # surnames, and what names of other peoples begin with
     "赵钱孙李周吴郑王冯陈卫蒋沈韩杨朱秦尤许何吕施张孔曹严华金魏陶姜戚谢邹喻柏水章云苏潘葛范彭郎鲁韦昌马苗凤花方俞任袁"
@@ -36,7 +37,7 @@ _WORDS = (  # of lists and meetings, that begin like a name
     "|[镇乡部所站]长$|主[任席]$|..[镇乡村县区组部委办室处局员]$|街道|保[密留]|回避|任职"
     "|严禁|[禁勿]止|外传|[初终定草审见样]稿|^公[示告开章]|待[定补查]|[尚暂空]缺|从略|^[上下中]午|^谢谢|^.族$|某$|政府|内部|^张数$|资料|..[所站院]$"
     "|^(涂改|修改|更[正改]|代[写填笔投]|查[重验]|初[审核]|封存|折叠|符合|标[记注]|补[录发]|重[复录])$"
-    "|^[全都]部?[不否废弃]|不[选投填]|任期|条件|审[核查批议定]$|考察"
+    "|^[全都]部?[不否废弃]|不[选投填]|任期|条件|审[核查批议定]$|考察|公示|^简[历介]$|^文书$|..省$"
 )
 
 
@@ -54,6 +55,9 @@ def unlike_names(names: Sequence[str], places: Sequence[str]) -> Iterator[Proble
         if key != (bare := _ADORNED.sub("", key)) and bare in known:
             found = say("“{name}”像是同一个人又写了一遍，已算作另一名候选人", name=names[at][:20])
             yield warning("T281", places[at], found, say("是同一个人的，删去一行"))
+        elif _FLAGGED.search(key) and at not in strange:
+            found = say("“{name}”后面带着记号，已算作一名候选人", name=names[at][:20])
+            yield warning("T281", places[at], found, say("不是候选人的，删去这一行；是的，删去记号"))
         cuts = ((key[:cut], key[cut:].lstrip("·.+-和。")) for cut in range(2, min(len(key) - 1, 5)))
         for both in (both for both in cuts if known.issuperset(both)):
             found = say("“{name}”像是两个姓名连在了一起，已算作另一名候选人", name=names[at][:20])

@@ -24,10 +24,12 @@ from tally.names.normalise import name_key
 from tally.records.beside.lives import barred_in_lives
 from tally.rules.candidate_surplus import Surplus, contest_surplus, still_standing, surplus_is_required
 from tally.rules.rulebook import rule_book
+from tally.sheets.annotations import annotates
 from tally.sheets.workbook import open_workbook
 
 A_LIST = regex(r"(?i)(?!.*(初步|预备|推荐|预选|旧)).*(候选人|candidate).*\.(xlsx?|et|ods|csv)")
 _ANY_LIST = regex(r"(?i)(?!.*(初步|预备|推荐|预选|旧|当选)).*(名单|批复|人选|选票|票样).*\.(xlsx?|et|ods|csv)")
+_NO_LIST = regex("(?i)ballot|roster|ruling|录入|计票|[组箱点]|当选")  # in the name of a file
 _A_DOCUMENT = regex("(?!.*(初步|预备|推荐|预选|旧|当选)).*候选人.*")  # that lists them
 OF_OTHERS = regex("上一?届|[现连留]任|主席团|简[历介]")  # lists on which most candidates stand anyway
 _EARLIER = regex("初步|预备|推荐|预选|[旧原]|前[)）]?$")
@@ -157,6 +159,8 @@ def _other_lists(election: Election) -> Iterator[tuple[str, set[str]]]:
     others = sorted(path for path in election.folder.glob("[!~.]*") if A_LIST.fullmatch(path.name))
     read = {contest.office for contest in election.contests}
     perhaps = {*_perhaps_lists(election.folder)[:_FILES]} - own - {*others}
+    perhaps |= (unnamed := {*_called_anything(election.folder)[:_FILES]} - own - {*others} - perhaps)
+    people = {name_key(who.name) for contest in election.contests for who in contest.candidates}
     for path in sorted({*own, *others[:_FILES], *perhaps}):
         with suppress(Problems, OSError):
             if path.stat().st_size > _SMALL:
@@ -166,9 +170,8 @@ def _other_lists(election: Election) -> Iterator[tuple[str, set[str]]]:
             for sheet in book.sheet_names[:_FILES]:
                 if not (OF_OTHERS.search(sheet) or _EARLIER.search(sheet) or (path in own and sheet in read)):
                     rows = book.table(sheet).rows
-                    offices = () if "票" in path.stem else read  # a sheet so called there holds the ballots
-                    final = "名单" in path.stem and _FINAL.search(path.stem)
-                    if path not in perhaps or final or _is_of_candidates(sheet, rows, offices):
+                    called = path not in unnamed and _is_of_candidates(path.stem, sheet, rows, read)
+                    if path not in perhaps or called or _is_a_version(path, rows, people):
                         texts = (text for row in rows for text in row if len(text) <= _NAME)
                         yield place(shown, sheet), {*map(name_key, texts)}
 
@@ -180,9 +183,27 @@ def _perhaps_lists(folder: Path) -> list[Path]:
     return sorted((*named, *(path for path in below if not path.with_name(FILE).exists())))
 
 
-def _is_of_candidates(sheet: str, rows: Sequence[Sequence[str]], offices: Collection[str]) -> bool:
+def _called_anything(folder: Path) -> list[Path]:
+    """Return the workbooks that are not called after ballots or the roster: a list is saved anew under any name."""
+    return sorted(path for path in folder.glob("[!~.]*.xlsx") if not _NO_LIST.search(path.name))
+
+
+def _is_a_version(path: Path, rows: Sequence[Sequence[str]], people: Collection[str]) -> bool:
+    """Whether a sheet has a column 姓名 with nobody in it but some of the `people` (keys)."""
+    head = next((at for at, row in enumerate(rows[:_FILES]) if "姓名" in row), None)
+    if head is None or OF_OTHERS.search(path.stem) or _EARLIER.search(path.stem):
+        return False
+    cells = (text for row in rows[head + 1 :] for text in row[rows[head].index("姓名") :][:1])
+    return all(name_key(text) in people or annotates(text) for text in cells if text.strip())
+
+
+def _is_of_candidates(file: str, sheet: str, rows: Sequence[Sequence[str]], offices: Collection[str]) -> bool:
+    """Whether a sheet is called a list of candidates, or its `file` the last list or their approval."""
+    if ("名单" in file and _FINAL.search(file)) or ("批复" in file and not OF_OTHERS.search(file)):
+        return True
     title = "".join(rows[0]) if rows else ""
-    return (sheet in offices or "候选人" in sheet + title) and not _EARLIER.search(title)
+    own = sheet in offices and "票" not in file  # a sheet so called there holds the ballots
+    return (own or "候选人" in sheet + title) and not _EARLIER.search(title)
 
 
 def short_lines(path: Path) -> list[str]:

@@ -66,6 +66,11 @@ def against_the_piles(reading: Reading, election: Election) -> list[Problem]:
                 problems += [*other_cover(grid, election)] or against_cover(grid, piles, election)
             else:
                 problems += more_void(grid, piles, election)
+    if reading.senders and reading.aside:
+        from tally.ballots.answers.absent_senders import absent_senders
+
+        told = {one.place for one in reading.problems if one.code == "T886"}
+        problems += [one for one in absent_senders(reading.senders, reading.aside) if one.place not in told][:1]
     for grid, contest in reading.across if reading.piles and not reading.refused else ():
         from tally.ballots.by_hand.across import against_votes_across
 

@@ -16,23 +16,25 @@ from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
-from tally.names.normalise import name_key
+from tally.names.normalise import NOTE, name_key
 from tally.names.titles import ends_as_post_or_unit
 from tally.names.unlike_names import is_like_a_name
 from tally.sheets.grid import Grid
 
 ONCE = say("一个人交了两次的，由监票人决定算哪一次，删去另一行")
-_ONLY_ELECTORS = say("不是选举人的票，不要录入；是选举人的，不用改")
+ONLY_ELECTORS = say("不是选举人的票，不要录入；是选举人的，不用改")
 # 138****1234 is somebody.
 _NOBODY = r"^(\W*|微信用户|无|没有|N/A|直接访问)$|匿名|[游访]客|未登录|空\W|^(?!1\d\d\*{4}\d{4}$).*\*|(?i:anonym)"
 _SENDS = regex("提交|投票|微信|昵称|用户|手机|代表")  # 姓名 alone may head the candidates
 _STAFF = regex(  # scrutineers are delegates
-    "[计唱]票[员人]|工作人员|管理员|秘书处|会务|测试|调试|演示|试一下|技术员|(组织|党政|党建|换届)办"
+    "[计唱]票[员人]|工作人员|管理员|秘书处|会务|测试|调试|演示|试一下|技术员|(组织|党政|党建|换届)办|组织部|(指导|督导)组"
 )
+_FOR_ANOTHER = regex(r"\W?[代替](?!表)(\w\w|[投填]|\W?$)")  # behind a name
 _A_GUEST = regex("[游访]客|未登录")
 _ANONYMOUS = regex("(?i)匿名|anonym")
-_NAMED, _MOST = 6, 20_000  # rows
+NAMED, _MOST = 6, 20_000  # rows
 _FEW = 8  # one in so many answers
+_A_SERIES = 100  # cards that may have been printed for however few
 _MOSTLY = 4  # answers with a sender for each without
 _TYPISTS = 4  # more who each answered once are electors, however often another did
 COUNTING = frozenset({*NUMBERED, "序号", "编号", "票号"})
@@ -130,14 +132,16 @@ def of_nobody(grid: Grid, roster: Container[str]) -> Iterator[Problem]:
             for row, name in (names.items() if asked or _are_names(known) else ())
             if name not in roster
             and (_STAFF.search(name) or _is_made_from(name, known) or (asked and not is_like_a_name(name)))
+        ] or [  # in brackets, which are no part of a key
+            grid.address(row) for row, text in who.items() if any(map(_FOR_ANOTHER.match, NOTE.findall(text)))
         ]
         if 0 < _FEW * len(odd) <= len(names):
             found = say(
                 "有{count}行的提交者不像姓名，或是别人的姓名添了字，都已计入：{rows}",
                 count=len(odd),
-                rows=(*odd[:_NAMED],),
+                rows=(*odd[:NAMED],),
             )
-            yield warning("T886", grid.place(0, column), found, _ONLY_ELECTORS)
+            yield warning("T886", grid.place(0, column), found, ONLY_ELECTORS)
 
 
 def unnamed_among_named(grid: Grid, roster: Container[str]) -> Iterator[Problem]:
@@ -154,7 +158,7 @@ def unnamed_among_named(grid: Grid, roster: Container[str]) -> Iterator[Problem]
             found = say(
                 "别的行都写着提交者，有{count}行却是匿名交的，看不出是不是又交了一次，都已计入：{rows}",
                 count=len(rows),
-                rows=(*rows[:_NAMED],),
+                rows=(*rows[:NAMED],),
             )
             yield warning("T886", grid.place(0, column), found, say("照签到的名单，核对没有具名的是不是正好这么多人"))
 
@@ -166,17 +170,23 @@ def _sent(grid: Grid) -> set[int]:
 
 
 def of_another_series(grid: Grid) -> Iterator[Problem]:
-    """Warn of the few answers whose card is lettered otherwise than all the rest (T886): LX001 among DB001, DB002."""
+    """Warn of the few answers whose card is lettered otherwise than all the rest (T886): LX001 among DB001, DB002;
+    or has a number that a hall of this size does not reach."""
     for column, who in accounts(grid) if grid.rows <= _MOST else ():
         cards = {row: _A_CARD.fullmatch(text) for row, text in who.items()}
         series = {row: card[1] for row, card in cards.items() if card}
         usual = mode(series.values()) if series and len(series) == len(cards) else None
         odd = [grid.address(row) for row, letters in series.items() if usual is not None and letters != usual]
+        odd = odd or [grid.address(row) for row in _far_beyond(who) if usual is not None]
         if 0 < _FEW * len(odd) <= len(series):
-            found = say(
-                "有{count}行的证号与其余的不是一个编法，都已计入：{rows}", count=len(odd), rows=(*odd[:_NAMED],)
-            )
-            yield warning("T886", grid.place(0, column), found, _ONLY_ELECTORS)
+            found = say("有{count}行的证号与其余的不是一个编法，都已计入：{rows}", count=len(odd), rows=(*odd[:NAMED],))
+            yield warning("T886", grid.place(0, column), found, ONLY_ELECTORS)
+
+
+def _far_beyond(cards: Mapping[int, str]) -> list[int]:
+    """Return the rows whose card has a number above twice as many as have answered: four in five must be present."""
+    numbers = {row: said[0] for row, text in cards.items() if (said := re.search(r"\d{1,6}$", text))}
+    return [row for row, number in numbers.items() if int(number) > max(2 * len(cards), _A_SERIES)]
 
 
 def _is_made_from(name: str, known: Container[str]) -> bool:
@@ -188,7 +198,8 @@ def _is_made_from(name: str, known: Container[str]) -> bool:
     parts = (part for size in range(2, min(len(name), _A_NAME + 1)) for part in (name[:size], name[-size:]))
     rests = ((part, name.replace(part, "", 1)) for part in parts if part in known)
     return any(
-        rest.isascii() or ends_as_post_or_unit(rest) or (part[2:] and name.endswith(part)) for part, rest in rests
+        rest.isascii() or ends_as_post_or_unit(rest) or _FOR_ANOTHER.match(rest) or (part[2:] and name.endswith(part))
+        for part, rest in rests
     )
 
 
@@ -248,7 +259,7 @@ def sent_twice(columns: Iterable[Senders]) -> Iterator[Problem]:
         earlier |= dict.fromkeys(column.answers, sheet)
         if again and sheet not in told:
             told.add(sheet)
-            facts = {"count": len(again), "other": again[0][1], "rows": tuple(row for row, _ in again[:_NAMED])}
+            facts = {"count": len(again), "other": again[0][1], "rows": tuple(row for row, _ in again[:NAMED])}
             found = say("有{count}行的提交者在 {other} 里也交过，都已计入：{rows}", **facts)
             if column.by_time:
                 found = say("至少{count}行在 {other} 里也有，连时间都相同，都已计入：{rows}", **facts)
@@ -266,6 +277,6 @@ def without_a_vote(columns: Iterable[Senders], roster: Mapping[str, Sequence[Sta
                 found = say(
                     "有{count}行的提交者不在名册上，或没有选举权，都已计入：{rows}",
                     count=len(rows),
-                    rows=(*rows[:_NAMED],),
+                    rows=(*rows[:NAMED],),
                 )
-                yield warning("T886", column.place, found, _ONLY_ELECTORS)
+                yield warning("T886", column.place, found, ONLY_ELECTORS)

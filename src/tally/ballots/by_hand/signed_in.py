@@ -4,12 +4,13 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from itertools import takewhile
+from itertools import pairwise, takewhile
 
 from tally.ballots.by_hand.labels import title_of
 from tally.ballots.heading_words import HEADER_WITHIN
 from tally.domain.legend import fold
 from tally.domain.regex import regex
+from tally.names.normalise import name_key
 from tally.sheets.grid import Grid
 
 SIGNS_IN = "签到|到会|出席|签名|签字|参会|考勤|出勤|点名|领票"
@@ -54,3 +55,17 @@ def not_on_leave(grid: Grid) -> Iterator[int]:
             cells = zip(*(grid.column_texts(at, head + 1) for at in (names, headings.index("备注"))), strict=True)
             absent = [len(remark) > 1 and bool(_ABSENT.fullmatch(remark.strip())) for name, remark in cells if name]
             yield from [absent.count(False)] if any(absent) else ()
+
+
+def who_came(grid: Grid) -> dict[str, bool]:
+    """Return by key whether each person of a list may have voted: all but guests and those only called absent."""
+    found: dict[str, bool] = {}
+    for head in grid.rows_with(lambda text: fold(text).endswith("姓名"), HEADER_WITHIN, digits=False)[:1]:
+        columns = [at for at, text in enumerate(grid.row_texts(head)) if fold(text).endswith("姓名")]
+        for row in map(grid.row_texts, range(head + 1, grid.rows)):
+            for at, end in pairwise((*columns, len(row))):
+                said = [fold(text) for text in row[at + 1 : end] if len(text) > 1 or text in "√✓✔"]
+                absent = any(map(_ABSENT.fullmatch, said)) and not any(map(_CAME.fullmatch, said))
+                came = not (absent or any(map(_NO_ELECTOR.match, said)))
+                found[name_key(row[at])] = found.get(name_key(row[at]), False) or came  # a namesake may have
+    return found

@@ -22,6 +22,7 @@ from tally.sheets.grid import Grid
 _MOST = 200  # rows, and cells of one
 _ADDED = 3  # lines
 _NARROW = 8  # cells; a wider row tells of a life
+_SIGNS = frozenset("○×")  # below a list, and beside nobody's name, they are a note on ballots
 _OF_THE_VOTE = regex("票|候选|选举|另有|录")
 _PLAIN = regex(r"[\d.]*[%票]?|[正止下丅丁T一 ]+|[未不]?(当选|过半数?)|落选|[是否/—-]|序号|第?\w{1,2}组")
 
@@ -55,7 +56,8 @@ def standing_out(grid: Grid, rows: Sequence[int], people: Container[str], *, pri
         odd = named and shapes.total() > 2 and (at in again or shapes[tuple(row)] == 1) and 1 < len(texts) <= _NARROW
         odd |= len(texts) > 1 and not plain[at] and 3 * sum(plain) >= 2 * len(cells)  # among rows of figures
         weighty = (text for text in texts if weight(text) and not _PLAIN.fullmatch(text))
-        if lone or (odd and not private):
+        marks = at >= below and not _SIGNS.isdisjoint(texts) and not any(map(is_likely_name, texts))
+        if lone or marks or (odd and not private):
             yield texts
         elif said := [text for text in weighty if not private or _OF_THE_VOTE.search(text)]:
             yield [*(text for text in texts if name_key(text) in people), *said]

@@ -14,6 +14,7 @@ from tally.sheets.grid import Grid
 from tally.sheets.looks.colours import Dress, is_put_out, unstressed
 
 _ABREAST, _ROWS = 3, 4  # cells of a row, and rows: fewer are headings, totals, or somebody's own column
+_HEADINGS = 3  # rows
 _MOST = 50_000  # coloured cells; more are a table's style
 
 
@@ -29,12 +30,16 @@ def _areas(grid: Grid) -> Iterator[tuple[Dress, str]]:
     runs: dict[tuple[Dress, int], dict[int, int]] = defaultdict(dict)  # by colour and first column: row, last column
     for row in sorted({row for row, _ in colours if row < grid.rows}):
         worn = {at: colours.get((row, at)) for at in grid.codes[:, row].nonzero()[0].tolist()}
+        if len(fills := {dress and dress[0] for dress in worn.values()}) == 1 < len({*worn.values()}) and all(fills):
+            worn = dict.fromkeys(worn, (fills.pop(), None))  # a mark in red does not end its row's shade
         for dress, cells in groupby(worn, worn.get):
             if dress and len(columns := [*cells]) >= _ABREAST:
                 runs[dress, columns[0]][row] = columns[-1]
     for (dress, first), ends in runs.items():
-        for _, some in groupby(enumerate(ends), lambda one: one[1] - one[0]):
-            rows = [row for _, row in some]
-            if len(rows) >= _ROWS and (is_put_out(dress) or 5 * len(rows) < 4 * filled):
-                last = max(map(ends.__getitem__, rows))
-                yield dress, f"{grid.address(rows[0], first)}:{grid.address(rows[-1], last)}"
+        stretches = [[row for _, row in some] for _, some in groupby(enumerate(ends), lambda one: one[1] - one[0])]
+        long = [rows for rows in stretches if len(rows) >= _ROWS and (is_put_out(dress) or 5 * len(rows) < 4 * filled)]
+        # Beside a team's colour no warning sees the same colour on single rows; the first are headings.
+        lone = [rows for rows in stretches if long and len(rows) < _ROWS and rows[0] >= _HEADINGS]
+        for rows in (*lone, *long):
+            last = max(map(ends.__getitem__, rows))
+            yield dress, f"{grid.address(rows[0], first)}:{grid.address(rows[-1], last)}"

@@ -1,0 +1,30 @@
+"""Which rows are said to be shaded, where a team has its own colour."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+from openpyxl import load_workbook
+from openpyxl.styles import Font, PatternFill
+
+from building import NAMES, TEN, a_folder, a_workbook, ballot_rows
+from running import tally
+
+pytestmark = pytest.mark.long
+
+
+@pytest.mark.parametrize(
+    ("lone", "said"), [((), "里 A22:E41 涂着"), ((1,), "里 A22:E41 涂着"), ((7,), "A7:E7、A22:E41")]
+)
+def test_single_rows_in_a_team_s_colour_and_marks_in_red(lone: tuple[int, ...], said: str, tmp_path: Path) -> None:
+    file = a_workbook(a_folder(tmp_path, present=40) / "b.xlsx", {"党委委员": ballot_rows(TEN * 4, ("票号", *NAMES))})
+    book = load_workbook(file)
+    for row in book.worksheets[0].iter_rows():
+        for cell in row:
+            cell.font = Font(color="FF0000") if cell.value == "×" else Font()
+            if cell.row > 21 or cell.row in lone:
+                cell.fill = PatternFill("solid", fgColor="FFFF00")
+    book.save(file)
+    run = tally("count", file, cwd=tmp_path)
+    assert said in run.err + run.account

@@ -83,3 +83,16 @@ def test_attendance_below_the_ballots(tmp_path: Path) -> None:
     a_workbook(a_folder(tmp_path) / "b.xlsx", {"党委委员": [*ballot_rows(TEN), (), ("实到代表", 12)]})
     run = tally("count", "b.xlsx", cwd=tmp_path)
     assert (run.status, "T878" in run.err, "T343" in run.err) == (0, True, False)
+
+
+@pytest.mark.parametrize("unit", ["票", " 票"])
+def test_votes_with_their_unit_and_nothing_else(unit: str, tmp_path: Path) -> None:
+    rows = [("序号", "姓名", "得票数"), *((at, name, f"{10 - at}{unit}") for at, name in enumerate(NAMES, 1))]
+    run = tally("count", a_workbook(a_folder(tmp_path) / "b.xlsx", {"党委委员": rows}), "--json", cwd=tmp_path)
+    assert [one["code"] for one in run.json["problems"] if one["severity"] == "error"] == ["T319"]
+
+
+def test_a_file_that_is_called_corrected_and_elects_others(tmp_path: Path) -> None:
+    a_workbook(a_whole_folder(tmp_path) / "更正后.xlsx", {"党委委员": ballot_rows([*TEN[6:9], *TEN[3:]])})
+    said = tally("count", "ballots.xlsx", cwd=tmp_path).err
+    assert (said.count("T873"), "当选人不同" in said) == (1, True)

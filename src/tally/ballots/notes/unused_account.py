@@ -44,7 +44,11 @@ def account(unused: Iterable[Unused], *, whole: bool = False, heading: Message =
         elif one.beside:
             yield say("旁边还有这些文件，试算没有照它们：{texts}", texts=shown)
         elif one.files:
-            yield say("{place}选举目录里还有这些文件，计票没有照它们：{texts}", place=one.place, texts=shown)
+            yield say(
+                "{place}选举目录里还有这些文件，计票没有照它们：{texts}",
+                place=re.sub("/$", " ", one.place),
+                texts=shown,
+            )
         else:
             alike.setdefault((one.heading, one.texts), []).append(one)
     if not whole and len(alike) > _PLACES and _are_one_form(sheets := [one for some in alike.values() for one in some]):

@@ -214,7 +214,9 @@ class _Count(RecordedCount):
             valid = [(one, other.piles[one["id"]]) for one in self.record["contests"] if _is_valid(one)]
             said = [problem for kept, piles in valid for problem in self._of_contest(kept, piles, shown)]
             whole = any(is_whole(total_of(kept, piles), kept) for kept, piles in valid)  # counted with its rulings
-            yield from [*said, *self._of_its_notes(other)] or (() if whole else self._of_other_rulings(other, shown))
+            decides = any("names" in one.found.values for one in said)  # then its name need not speak for it
+            said += (one for one in self._of_its_notes(other) if not (decides and one.place == shown))
+            yield from said or (() if whole else self._of_other_rulings(other, shown))
         elif any(holds_rulings(sheet.sheet) and len(sheet.rows) > 1 for sheet in other.sheets):
             if self.away:
                 yield from self._of_other_rulings(other, shown)

@@ -180,7 +180,7 @@ def _votes_alone(grid: Grid, contests: Sequence[Contest], setting: Setting) -> l
         beside = [at for at in range(person + 1, grid.columns) if not _OF_THE_OUTCOME.search(grid.text(row, at))]
         beside = [at for at in beside if grid.text(row, at).strip() not in PERSONAL]
         cells = {text.strip() for at in lines for text in map(grid.row_texts(at).__getitem__, beside) if text.strip()}
-        cells = {in_figures(text).removesuffix("票") if "正" in text else text for text in cells}
+        cells = {(in_figures(text) if "正" in text else text).removesuffix("票").strip() for text in cells}
         legend, foreign = setting.method.legend, setting.method.foreign_marks
         numbers = [text for text in cells if len(text) < 10 and text.isdecimal()]
         mostly = figure_of(grid.text(row, person + 1)) == "approve" and 2 * len(numbers) > len(cells)  # one may be 30+2

@@ -67,7 +67,7 @@ def against_the_piles(reading: Reading, election: Election) -> list[Problem]:
             else:
                 problems += more_void(grid, piles, election)
     if reading.senders and reading.aside:
-        from tally.ballots.answers.absent_senders import absent_senders
+        from tally.ballots.by_hand.absent_senders import absent_senders
 
         told = {one.place for one in reading.problems if one.code == "T886"}
         problems += [one for one in absent_senders(reading.senders, reading.aside) if one.place not in told][:1]

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from itertools import groupby, product
+from math import isqrt
 
 from tally.ballots.traces.filled_down import MOST
 from tally.ballots.traces.number_order import in_that_order
@@ -34,6 +35,8 @@ from tally.records.questions.at_stake import (
     within_reach,
 )
 from tally.records.questions.sorted_rows import as_typed
+
+_TO_JUDGE_BY = 20  # ballots outside a run
 
 
 def tidy_stretches(canvass: Canvass, result: ContestResult, said: Sequence[Problem]) -> Iterator[Message]:
@@ -131,7 +134,11 @@ def _equal(canvass: Canvass, result: ContestResult, said: Sequence[Problem]) -> 
         yield from all_alike(result, [*marks][run.pile], run.ballots)
     for run in longest_alike(piles):
         who, count = run.candidate or 0, len(run.ballots)
-        moved = -count if piles[run.pile][who, run.ballots[0]] == Mark.APPROVE else count
+        rest = result.count.valid - count
+        if piles[run.pile][who, run.ballots[0]] == Mark.APPROVE:
+            moved = -_otherwise(count, result.count.valid - votes[who], rest)
+        else:
+            moved = _otherwise(count, votes[who], rest)
         if names := concerned(result, votes, Counter({**votes, who: votes[who] + moved})):
             yield say(
                 "抽几张原票看看：{pile} 第{first}张起一连{count}张对{name}的态度都一样。"
@@ -142,6 +149,16 @@ def _equal(canvass: Canvass, result: ContestResult, said: Sequence[Problem]) -> 
                 name=result.contest.candidates[who].name,
                 names=names,
             )
+
+
+def _otherwise(run: int, others: int, rest: int) -> int:
+    """Return how many ballots of a `run` may have had the other mark, which so many `others` of the `rest` have: as
+    many in proportion, and two spreads more. Nobody whom nearly all approve loses a seat by a run of approvals.
+
+    >>> _otherwise(70, 4, 30), _otherwise(16, 50, 100), _otherwise(70, 1, 10)
+    (25, 16, 70)
+    """
+    return run if rest < _TO_JUDGE_BY else min(run, run * others // rest + 2 * isqrt(run))
 
 
 def all_alike(result: ContestResult, pile: str, ballots: range) -> Iterator[Message]:

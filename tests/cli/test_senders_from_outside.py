@@ -68,7 +68,14 @@ def test_marks_noted_below_a_list_of_people_are_quoted(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize(
-    ("question", "status"), [("您无法赞成的候选人", 1), ("您难以同意的人选", 1), ("您赞成的候选人", 0)]
+    ("question", "status"),
+    [
+        ("您无法赞成的候选人", 1),
+        ("您难以同意的人选", 1),
+        ("您同意拿下哪一位", 1),
+        ("您暂缓同意的人选", 1),
+        ("您赞成的候选人", 0),
+    ],
 )
 def test_a_question_for_those_whom_one_cannot_approve(question: str, status: int, tmp_path: Path) -> None:
     rows = [(at, f"2026/11/20 10:0{at}:17", NAMES[at < 7]) for at in range(10)]

@@ -191,7 +191,7 @@ def _called_anything(folder: Path) -> list[Path]:
 def _is_a_version(path: Path, rows: Sequence[Sequence[str]], people: Collection[str]) -> bool:
     """Whether a sheet has a column 姓名 with nobody in it but some of the `people` (keys)."""
     head = next((at for at, row in enumerate(rows[:_FILES]) if "姓名" in row), None)
-    if head is None or OF_OTHERS.search(path.stem) or _EARLIER.search(path.stem):
+    if head is None or OF_OTHERS.search(path.stem) or _EARLIER.search(path.stem) or "代表" in path.stem:
         return False
     cells = (text for row in rows[head + 1 :] for text in row[rows[head].index("姓名") :][:1])
     return all(name_key(text) in people or annotates(text) for text in cells if text.strip())

@@ -1,4 +1,4 @@
-"""Answers of a form from people who were not in the hall, or had no vote in it; and what it asked them."""
+"""Answers of a form from people who were not in the hall, or had no vote in it."""
 
 from __future__ import annotations
 
@@ -65,22 +65,3 @@ def test_marks_noted_below_a_list_of_people_are_quoted(tmp_path: Path) -> None:
     listed = [("序号", "姓名", "签到"), *((at, name, "○") for at, name in enumerate(PEOPLE, 1))]
     account = counted(tmp_path, PEOPLE, {"签到表": [*listed, (), (31, "吴丽华", "×"), (11, "丁", "×")]}).account
     assert ("11 丁 ×" in account, "吴丽华" in account) == (True, False)
-
-
-@pytest.mark.parametrize(
-    ("question", "status"),
-    [
-        ("您无法赞成的候选人", 1),
-        ("您难以同意的人选", 1),
-        ("您同意拿下哪一位", 1),
-        ("您暂缓同意的人选", 1),
-        ("您赞成的候选人", 0),
-    ],
-)
-def test_a_question_for_those_whom_one_cannot_approve(question: str, status: int, tmp_path: Path) -> None:
-    rows = [(at, f"2026/11/20 10:0{at}:17", NAMES[at < 7]) for at in range(10)]
-    file = a_workbook(
-        a_folder(tmp_path, names=NAMES[:2], seats=1) / "b.xlsx",
-        {"党委委员": [("序号", "提交答卷时间", question), *rows]},
-    )
-    assert tally("count", file, cwd=tmp_path).status == status

@@ -9,6 +9,7 @@ from tally.ballots.layouts.layout import ABSTAIN, APPROVE, OPPOSE
 from tally.domain.regex import regex
 
 _APPROVED = regex("赞成|同意|支持|approve")
+_WITH_APPROVING = regex(f"{_APPROVED.pattern}|[我最是]|[画划打][○圈√勾钩]|表示|意见|差额(?=候选)|[A-Za-z]")
 _CHOSEN = regex(
     r"赞成|同意|选出|推选|选举|投票|投给|勾选|选择|请选|[多单]选|最多|支持|vote|select|choose|elect|approve|pick"
 )
@@ -69,3 +70,13 @@ def says_more(question: str, office: str) -> bool:
     """
     asked = question[:_LONGEST].replace(office, "")
     return not _APPROVED.search(asked) and bool(_ONLY_AN_ELECTION.sub("", _INSTRUCTION.sub("", asked)))
+
+
+def approves_of_more(question: str, office: str) -> bool:
+    """Whether a question speaks of approving and has such words too: what is approved of may be that somebody goes.
+
+    >>> [approves_of_more(text, "党委委员") for text in ("您同意谁先放一放", "我最支持的", "您同意谁当选党委委员")]
+    [True, False, False]
+    """
+    asked = _INSTRUCTION.sub("", question[:_LONGEST].replace(office, ""))
+    return _APPROVED.search(asked) is not None and says_more(_WITH_APPROVING.sub("", asked), office)

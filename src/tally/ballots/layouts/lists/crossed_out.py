@@ -11,7 +11,7 @@ from pathlib import PurePosixPath
 
 from tally.ballots.heading_words import folded
 from tally.ballots.layouts.layout import APPROVE, OPPOSE, keys_of
-from tally.ballots.layouts.lists.asked_for import is_negated, says_more
+from tally.ballots.layouts.lists.asked_for import approves_of_more, is_negated, says_more
 from tally.ballots.layouts.lists.listed_names import read_names
 from tally.domain.election import Contest
 from tally.domain.legend import Legend, Mark
@@ -58,7 +58,8 @@ def crossed_out_instead(
 
 def oddly_asked(grid: Grid, row: int, column: int, question: str, contest: Contest) -> list[Problem]:
     """Warn of a form's question with unknown words, where the number of ticks cannot show what they meant (T686)."""
-    if not (_either_way(contest) and says_more(question, contest.office)):
+    unknown = says_more(question, contest.office) or approves_of_more(question, contest.office)
+    if not (_either_way(contest) and unknown):
         return []
     found = say("题目是“{text}”，勾选的人都计作了赞成", text=question.strip()[:30])
     return [replace(unclear(grid, row, column, contest), found=found, severity=Severity.WARNING)]

@@ -96,3 +96,24 @@ def test_a_file_that_is_called_corrected_and_elects_others(tmp_path: Path) -> No
     a_workbook(a_whole_folder(tmp_path) / "更正后.xlsx", {"党委委员": ballot_rows([*TEN[6:9], *TEN[3:]])})
     said = tally("count", "ballots.xlsx", cwd=tmp_path).err
     assert (said.count("T873"), "当选人不同" in said) == (1, True)
+
+
+@pytest.mark.parametrize("at", [1, 2, 4])
+def test_a_cell_inserted_among_the_headings(at: int, tmp_path: Path) -> None:
+    head, *rows = ballot_rows([(*"○○××", "钱夏至", "○"), *TEN[1:]])
+    a_workbook(a_folder(tmp_path) / "b.xlsx", {"党委委员": [(*head[:at], "", *head[at:]), *rows]})
+    said = tally("count", "b.xlsx", cwd=tmp_path).err
+    assert (said.count("错误 T"), f"T330  b.xlsx › 党委委员 › {'ABCDE'[at]}1" in said) == (1, True)
+
+
+def test_a_further_column_of_marks_has_moved_no_heading(tmp_path: Path) -> None:
+    rows = [(row[0], "○" * (at > 0), *row[1:]) for at, row in enumerate(ballot_rows(TEN))]
+    said = tally("count", a_workbook(a_folder(tmp_path) / "b.xlsx", {"党委委员": rows}), cwd=tmp_path).err
+    assert ("T334" in said, "T330" in said) == (True, False)
+
+
+def test_a_cell_inserted_above_the_names(tmp_path: Path) -> None:
+    turned = [*zip(*ballot_rows(TEN, ("姓名", *NAMES, "备注")), strict=True)]
+    rows = [(head, *row[1:]) for head, row in zip(("", "姓名", *NAMES), turned, strict=True)]
+    said = tally("count", a_workbook(a_folder(tmp_path) / "b.xlsx", {"党委委员": rows}), cwd=tmp_path).err
+    assert (said.count("错误 T"), "向下错了一行" in said) == (1, True)

@@ -9,6 +9,7 @@ from itertools import chain
 
 import numpy as np
 
+from tally.ballots.diagnosis.moved_headings import moved_headings
 from tally.ballots.heading_words import folded
 from tally.ballots.layouts.exceptions import REST
 from tally.ballots.layouts.layout import WITHIN, hits, keys_of, kind_of, named_contest, rows_naming, stands
@@ -42,7 +43,8 @@ def table_misread(sheet: Grid, contests: Sequence[Contest], problems: Sequence[P
         _one_below_another(sheet, contests) if codes & {"T330", "T361"} else (),
         _rest_of_both(sheet) if "T343" in codes and len(named_in(sheet, contests)) > 1 else (),
         _named_after_another(sheet, contests) if codes & {"T330", "T333", "T362", "T367"} else (),
-        chain(_moved_aside(sheet), _uneven_answers(sheet, contests)) if "T334" in codes else (),
+        moved_headings(sheet, contests) if codes & {"T334", "T344"} else (),
+        _uneven_answers(sheet, contests) if "T334" in codes else (),
     )
     return next(found, None)
 
@@ -148,15 +150,6 @@ def named_in(sheet: Grid, contests: Sequence[Contest]) -> list[Contest]:
     """Return the contests most of whose candidates a sheet names."""
     words = "、".join("".join(sheet.texts[code].split()) for code in sheet.texts.words[:_WORDS])
     return [one for one in contests if 2 * sum(who.key in words for who in one.candidates) > len(one.candidates)]
-
-
-def _moved_aside(sheet: Grid) -> Iterator[Problem]:
-    for row in sheet.rows_with(lambda text: kind_of(text) == "number", WITHIN, digits=False)[:1]:
-        column = [*map(kind_of, sheet.row_texts(row))].index("number")
-        left, below = (sheet.text(row + 1, at).strip() for at in (column - 1, column))
-        if left.isdecimal() and fold(below) in FAMILIES and not sheet.text(row, column - 1):
-            found = say("“票号”下面是画票符号，票号在它左边：表头像是向右错了一列")
-            yield error("T330", sheet.place(row, column), found, say("把整行表头向左移一列，再拿一张选票对一对各列"))
 
 
 def _uneven_answers(sheet: Grid, contests: Sequence[Contest]) -> Iterator[Problem]:

@@ -37,7 +37,7 @@ def _pushed_apart(sheet: Grid, contests: Sequence[Contest]) -> Iterator[Problem]
         heads = [text.strip() for text in sheet.row_texts(row)]
         people = [at for at, text in enumerate(heads) if text and stands(text, contests)]
         gaps = [at for at in range(1, max(people, default=0)) if not heads[at]]
-        if len(gaps) == 1 and _holds_marks(sheet, row, gaps[0]) and not _holds_marks(sheet, row, people[-1]):
+        if len(gaps) == 1 and _marks(sheet, row, gaps[0]) >= _TELLING and not _marks(sheet, row, people[-1]):
             found = say(
                 "这一格没有表头，下面却有符号，{name}下面反而没有：后面的表头像是向右错了一列", name=heads[people[-1]]
             )
@@ -45,9 +45,9 @@ def _pushed_apart(sheet: Grid, contests: Sequence[Contest]) -> Iterator[Problem]
             yield error("T330", sheet.place(row, gaps[0]), found, remedy)
 
 
-def _holds_marks(sheet: Grid, row: int, column: int) -> bool:
+def _marks(sheet: Grid, row: int, column: int) -> int:
     signs = sheet.told(lambda text: fold(text) in FAMILIES)
-    return int(signs[sheet.codes[column, row + 1 :]].sum()) >= _TELLING
+    return int(signs[sheet.codes[column, row + 1 :]].sum())
 
 
 def _moved_down(sheet: Grid) -> Iterator[Problem]:

@@ -43,7 +43,7 @@ def test_one_stroke_through_a_name_and_its_sign_is_no_typists_sign(tmp_path: Pat
     ("last", "codes"),
     [
         ([[9, NINE[-1]]], []),
-        ([["", NINE[-1]]], ["T278"]),
+        ([["", NINE[-1]]], ["T281"]),
         ([[], ["", NINE[-1]]], ["T278"]),
         ([[], [1, NINE[-1]]], ["T278"]),
         ([["团长", NINE[-1]]], ["T278"]),

@@ -87,13 +87,13 @@ def signed_by_a_counter(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
 
 
 def beyond_the_numbers(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
-    """Warn of a last person who has no 序号 where all others are numbered through (T278): a reserve is noted so."""
+    """Warn of a last person who has no 序号 where all others are numbered through (T281): a reserve is noted so."""
     for at in range(rows[-1].columns["name"]) if _LEADERS < len(rows) <= _OF_A_COMMITTEE else ():
         last = rows[-1]
         if [table.text(row.number, at).strip() for row in rows] == [*map(str, range(1, len(rows))), ""]:
             found = say("前面的人都有序号，最后的“{name}”没有，也算作了候选人", name=quoted(last["name"]))
             remedy = say("不是候选人的，删去这一行；是的，补上序号")
-            yield warning("T278", table.place(last.number, last.columns["name"]), found, remedy)
+            yield warning("T281", table.place(last.number, last.columns["name"]), found, remedy)
 
 
 def not_printed(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:

@@ -13,6 +13,7 @@ from tally.counting.twice.rows_twice import COPY
 from tally.domain.problem import Problem
 from tally.records.questions.at_stake import is_told
 from tally.records.questions.bundles import bundles
+from tally.records.questions.closed_up import closed_up
 from tally.records.questions.deciding_runs import deciding_runs
 from tally.records.questions.empty_in_a_row import cleared_cells
 from tally.records.questions.fewer_ballots import (
@@ -66,6 +67,7 @@ def about_the_elected(canvass: Canvass, record: Mapping[str, Any], *, trial: boo
         missed_tabs,
         missed_keys,
         cleared_cells,
+        closed_up,
     ):
         problems += ask(read, tuple(problems))
     problems += lines_again(canvass, tuple(problems))

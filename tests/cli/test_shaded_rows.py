@@ -1,4 +1,4 @@
-"""Which rows are said to be shaded, where a team has its own colour."""
+"""What is said of a colour that many ballots have: it may be a team's, or point at their marks."""
 
 from __future__ import annotations
 
@@ -28,3 +28,13 @@ def test_single_rows_in_a_team_s_colour_and_marks_in_red(lone: tuple[int, ...], 
     book.save(file)
     run = tally("count", file, cwd=tmp_path)
     assert said in run.err + run.account
+
+
+@pytest.mark.parametrize(("columns", "warned"), [("DE", True), ("A", False)])
+def test_yellow_cells_on_a_third_of_the_ballots(columns: str, warned: bool, tmp_path: Path) -> None:
+    file = a_workbook(a_folder(tmp_path, present=30) / "b.xlsx", {"党委委员": ballot_rows(TEN * 3, ("票号", *NAMES))})
+    book = load_workbook(file)
+    for cell in (f"{column}{row}" for column in columns for row in range(22, 32)):
+        book.worksheets[0][cell].fill = PatternFill("solid", fgColor="FFFF00")
+    book.save(file)
+    assert ("T882" in tally("count", file, cwd=tmp_path).err) == warned

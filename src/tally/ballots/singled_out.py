@@ -3,7 +3,8 @@
 Colours are habit where they follow from something else: every second row, a column, all × in red. So a row is dressed
 as usual if a quarter of the ballots are dressed alike, or some at equal distances through half of them or more;
 any other one is asked about.
-Red and grey put rows out of use, however many: beside plain rows they are usual only as stripes.
+Red and grey put rows out of use, and a colour on single marks points at them, however many: beside plain rows they are
+usual only as stripes.
 Of columns only a candidate's is, that is grey or red where the others are not: so people mark who withdrew.
 """
 
@@ -219,6 +220,7 @@ def _usual(rows: Sequence[Row]) -> Iterator[Row]:
     for dress, found in places.items():
         steps = {after - before for before, after in pairwise(found)}
         banded = len(steps) == 2 and 1 in steps and sum(after - before > 1 for before, after in pairwise(found)) > 1
-        out = plain in places and not banded and any(map(is_put_out, dress))
+        cells = 2 * dress.count(UNDRESSED) > len(dress) and {*dress[1:]} != {UNDRESSED}  # and not only the 票号
+        out = plain in places and not banded and (cells or any(map(is_put_out, dress)))
         if len(found) > 1 and (_are_even(found, len(rows)) or (4 * len(found) >= len(rows) and not out)):
             yield dress

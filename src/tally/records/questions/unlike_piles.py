@@ -82,7 +82,8 @@ def too_few_approvals(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Pro
 def _approvals(
     result: ContestResult, whole: Count, pile: Pile, *, alone_right: bool = False, once_in: int = ONCE_IN
 ) -> Iterator[Problem]:
-    """Ask about a figure beyond chance. Where the pile is `alone_right`, all others have exchanged two columns."""
+    """Ask about a figure beyond chance. Where the pile is `alone_right`, all others have exchanged two columns,
+    or have one sign throughout."""
     votes, own, others = votes_of(whole), pile.count.valid, whole.valid - pile.count.valid
     here, tries = votes_of(pile.count), 2 * _NEAR_THE_LINE * len(result.piles)
     untyped = () if pile.count.write_ins else whole.write_ins  # one question for the pile, not one for each person
@@ -103,6 +104,11 @@ def _approvals(
     pairs = [(who, other) for who in safe for other in _likelier(votes, here, who, own, others)]
     wrong = votes - here if alone_right else here
     readings += [(who, _exchanged(votes, wrong, who, other)) for who, other in pairs]
+    if alone_right:  # or were filled in beforehand
+        spreads = {0: 2 * isqrt(others), others: -2 * isqrt(others)}  # by what they have there: none or all
+        constant = [who for who in apart if votes[who] - apart[who] in spreads]
+        filled = {who: apart[who] * whole.valid // own + spreads[votes[who] - apart[who]] for who in constant}
+        readings += [(who, Counter({**votes, **filled})) for who in filled]
     for who, reading in readings:
         if names := concerned(result, votes, reading):
             found = say(

@@ -162,3 +162,10 @@ def test_a_file_in_a_folder_below_those_of_the_others_is_named(town: Path) -> No
         (town / f"{name}.xlsx").rename(town / home / f"{name}.xlsx")
     run = tally("count", "ballots", cwd=town)
     assert (run.status, "没有给出 ballots/练习/二组.xlsx" in run.err) == (1, True)
+
+
+def test_places_are_merged_from_the_folders_that_they_sent(town: Path) -> None:
+    for name in ("一组", "二组", "四组"):
+        tally("count", f"{name}.xlsx", "--partial", "--place", name, "--out", f"送来的/{name}", cwd=town)
+    assert tally("merge", "送来的/一组", "送来的/二组", "送来的/四组", cwd=town).status == 0
+    assert "T507" in tally("merge", "送来的/一组", "送来的/二组", cwd=town).err

@@ -21,6 +21,12 @@ Out = Annotated[
 ]
 
 
+def _within(path: str) -> list[str]:
+    """Return the partial counts in a folder, or in its out/: people bring what is on the memory stick."""
+    inside = (file for pattern in ("", "out/") for file in Path(path).glob(f"{pattern}[!.]*.partial.json"))
+    return sorted(map(str, inside)) or [path]
+
+
 @with_console
 def command(
     console: Console,
@@ -44,6 +50,7 @@ def command(
     from tally.records.places.place_codes import copies
     from tally.records.understood import at_hand
 
+    partials = [file for path in partials for file in _within(path)]
     read = with_collected(console, read_election(find_election(election, partials[0], here_first=True)), collected)
     found: list[Partial] = []
     problems: list[Problem] = []

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
+from random import Random
 
 import pytest
 
@@ -117,3 +119,34 @@ def test_a_cell_inserted_above_the_names(tmp_path: Path) -> None:
     rows = [(head, *row[1:]) for head, row in zip(("", "姓名", *NAMES), turned, strict=True)]
     said = tally("count", a_workbook(a_folder(tmp_path) / "b.xlsx", {"党委委员": rows}), cwd=tmp_path).err
     assert (said.count("错误 T"), "向下错了一行" in said) == (1, True)
+
+
+def test_a_counted_file_that_is_called_corrected_or_unfinished(tmp_path: Path) -> None:
+    for name, warned in (("更正后", False), ("未改完", True), ("不要这个", True)):
+        file = a_workbook(a_folder(tmp_path / name) / f"{name}.xlsx", {"党委委员": ballot_rows(TEN)})
+        assert ("T885" in tally("count", file).err) == warned
+
+
+def test_one_name_far_below_a_list(tmp_path: Path) -> None:
+    people = ("王小满", "周谷雨", "马立春", "孙惊蛰", "陈大雪")
+    listed = [(at, name, "男", "副镇长") for at, name in enumerate(people, 1)]
+    rows = [("序号", "姓名", "性别", "单位及职务"), *listed, *[()] * 3, ("", "郑小暑", "男", "副镇长")]
+    a_workbook(a_folder(tmp_path, seats=5) / "candidates.xlsx", {"党委委员": rows})
+    assert tally("verify-margin", cwd=tmp_path).err.count("注意") == 1
+
+
+def test_ballots_called_void_in_a_row(tmp_path: Path) -> None:
+    ballots = Random(2).sample(["○○○×"] * 25 + ["○○×○"] * 23, 48)
+    void = [(*marks, "", "", "无法辨认") for marks in ("○○×○", "×○○○", "○×○○", "○○×○") * 3]
+    said = tally("count", a_whole_folder(tmp_path, [*ballots[:20], *void, *ballots[20:]]) / "ballots.xlsx").err
+    assert said.count("票号21—32") == 1
+
+
+def test_notes_in_the_column_of_hints(tmp_path: Path) -> None:
+    notes = ["丙三、丁四录反了" * (at < len(NAMES)) for at in range(len(TEN))]
+    rows = ballot_rows(
+        [(*one, str(one.count("○")), note) for one, note in zip(TEN, notes, strict=True)],
+        ("票号", *NAMES, "已选", "提示"),
+    )
+    run = tally("count", a_workbook(a_folder(tmp_path) / "b.xlsx", {"党委委员": rows}))
+    assert (run.status, re.findall(r"T\d{3}", run.err)) == (0, ["T885"])

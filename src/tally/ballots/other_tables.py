@@ -14,6 +14,7 @@ from itertools import chain, islice
 import numpy as np
 import numpy.typing as npt
 
+from tally.ballots.heading_words import NEVER_READ
 from tally.ballots.layouts.arranging import cut
 from tally.ballots.layouts.layout import WITHIN, Setting, stands
 from tally.ballots.layouts.tallies.tally_blocks import Block, blocks_of
@@ -73,7 +74,8 @@ def ballots_left_over(grid: Grid, piles: Sequence[Pile], layout: str, setting: S
     contests, bands = [pile.contest for pile in piles], _runs(grid.codes.any(axis=0) & ~rows)
     bands += [band[:-heads] for band in bands for heads in (1, 2) if rows[band.stop : band.stop + 1].any()]
     around = (table for band in bands for table in _pieces(grid, band) if _layout(table, contests, setting))
-    beside = (cut(grid, 0, WITHIN, run) for run in _runs(~columns) if len(run) > 1)
+    worked_out = grid.told(NEVER_READ.__contains__)[grid.codes[:, :WITHIN]].any(axis=1)  # 已选, 提示
+    beside = (cut(grid, 0, WITHIN, run) for run in _runs(~columns & ~worked_out) if len(run) > 1)
     # A layout knows its own kind of columns, and need not take a mark from each.
     abreast = (table for table in beside if _layout(table, contests, setting) not in ("", layout))
     for table in islice(chain(around, abreast), 1):

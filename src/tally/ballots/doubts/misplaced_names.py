@@ -143,7 +143,8 @@ def two_names(grid: Grid, contest: Contest) -> Iterator[Problem]:
     twice = grid.told(lambda text: len(text) > 3 and len(named(text)) == 2)
     for column, row in np.argwhere(twice[grid.codes])[: len(keys)].tolist() if twice.any() else ():
         lines = (grid.row_texts(row), grid.column_texts(column, 0))
-        if any(sum(bool(named(text)) for text in line) == len(keys) for line in lines):
+        heads = ([*filter(None, map(named, line))] for line in lines)
+        if any(len(line) == len(keys) and len({*map(tuple, line)}) >= len(own) - 1 for line in heads):
             names = tuple(named(grid.text(row, column)))
             found = say("这一格写着两名候选人：{names}；它的票只计给了其中一人", names=names)
             yield warning("T219", grid.place(row, column), found, say("点开这一格，只留一个姓名"))

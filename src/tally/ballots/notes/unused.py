@@ -20,6 +20,7 @@ from tally.sheets.grid import Codes, Grid
 
 KEPT = 120  # texts of a sheet or a column, and cells of a row
 _LONGEST = 100  # characters of a line; of a longer one both ends are kept
+_A_RATE = regex(r"^(\d{1,3}\.\d{3})\d{7,}$")  # as a division leaves it
 OF_THE_PAGE = regex(r"[第共页\W]*|第1页，共99页|\w+\s\w+选票录入表（应选\d+名）")  # as the entry workbook is printed
 
 
@@ -56,7 +57,7 @@ def texts_of(grid: Grid, cells: Codes) -> list[str]:
 
 def quoted_line(texts: Sequence[str]) -> str:
     """Return texts as one line in quotation marks, fit for the hall's screen: short, without anybody's numbers."""
-    line = masked(" ".join(texts))
+    line = masked(" ".join(_A_RATE.sub(r"\1…", text) for text in texts))
     return f"“{shortened(line, _LONGEST)}”" if line else ""
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import takewhile
+from operator import le
 
 from tally.ballots.ballot_numbers import in_short
 from tally.counting.canvass import Canvass, ContestResult
@@ -232,6 +233,9 @@ def _withheld(
         theirs = {why: Counter({who: together[who] for who in +more}) for why, more in gains.items()}
         if sum(map(bool, gains.values())) + bool(result.count.doubt.ballots) > 1:
             names = {why: decided_by(result, votes, more, singly=True) for why, more in theirs.items()}
+    void = ({(one.pile, one.number) for one in kinds.get(why, ())} for why in (Why.ALL_VOID, Why.VOIDED))
+    if names.get(Why.VOIDED) and le(*void):  # the same ballots are looked up once
+        names[Why.ALL_VOID] = ()
     for why, ballots in kinds.items():
         what, remedy = words[why]
         for where in dict.fromkeys(one.pile for one in ballots if names[why]):

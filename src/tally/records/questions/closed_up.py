@@ -7,9 +7,11 @@ so, only the crosses show it: electors withhold their vote from many, and would 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from itertools import chain, islice
 
 import numpy as np
 
+from tally.ballots.traces.filled_down import MOST
 from tally.counting.canvass import Canvass, ContestResult, Pile
 from tally.counting.slips.exchanged import ONCE_IN
 from tally.domain.ballot import Marks
@@ -25,24 +27,21 @@ _MOST_PEOPLE = 64
 def closed_up(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Problem]:
     """Ask where that is beyond chance, and others are elected if the blanks stood elsewhere (T888)."""
     for result in canvass.results if canvass.election.method.legend.empty is Mark.ABSTAIN else ():
-        piles = [pile for pile in typed_singly(canvass, result) if pile.marks is not None and pile.columns]
-        if any(is_told(pile, canvass, said) for pile in piles) or len(result.contest.candidates) > _MOST_PEOPLE:
+        if result.count is None or result.count.ballots > MOST or len(result.contest.candidates) > _MOST_PEOPLE:
             continue
-        if piles := [pile for pile in piles if pile.lines == piles[0].lines]:
-            yield from [one for order in (piles[0].lines, piles[0].lines[::-1]) for one in _at(order, piles, result)][
-                :1
-            ]
+        piles = [pile for pile in typed_singly(canvass, result) if pile.marks is not None and pile.columns]
+        if piles and not any(is_told(pile, canvass, said) for pile in piles):
+            lines = piles[0].lines
+            alike = [pile for pile in piles if pile.lines == lines]
+            yield from islice(chain(_at(lines, alike, result), _at(lines[::-1], alike, result)), 1)
 
 
 def _at(order: Sequence[int], piles: Sequence[Pile], result: ContestResult) -> Iterator[Problem]:
     """Ask about the rows that are empty at the end of some `order` of the columns."""
-    marks = np.hstack([pile.marks[order] for pile in piles if pile.marks is not None])
-    empty = marks == Mark.ABSTAIN
-    gaps = (empty[:-1] & ~empty[1:]).any(axis=0)
-    short = marks[:, empty[-1] & ~empty[0] & ~gaps]
-    if result.count is None or _SELDOM * int(gaps.sum()) > short.shape[1] or not _is_rare(short.shape[1], marks):
-        return
-    if _SELDOM * int((~empty[-1]).sum()) < len(gaps):  # a column that is nobody's is asked about as that (T281)
+    short = _short_rows(np.hstack([pile.marks[order] for pile in piles if pile.marks is not None]))
+    unfilled = int(((short == Mark.APPROVE).sum(axis=0) < result.contest.seats).sum())
+    passed_over = order != piles[0].lines and 2 * unfilled > short.shape[1]  # a first cell, and nothing has moved
+    if result.count is None or not short.size or passed_over:
         return
     votes = votes_of(result.count)
     readings = (_opened(short, at, order, votes) for at in reversed(range(len(order) - 1)))  # the least change first
@@ -55,6 +54,16 @@ def _at(order: Sequence[int], piles: Sequence[Pile], result: ContestResult) -> I
             names=names,
         )
         yield warning("T888", piles[0].name, found, say("对照几张有弃权的原票；错了列的照原票改正，没有错的不用改"))
+
+
+def _short_rows(marks: Marks) -> Marks:
+    """Return the ballots that are empty at the end alone; none, unless they are nearly all that have a blank."""
+    empty = marks == Mark.ABSTAIN
+    gaps = (empty[:-1] & ~empty[1:]).any(axis=0)
+    short: Marks = marks[:, empty[-1] & ~empty[0] & ~gaps]
+    nobodys = _SELDOM * int((~empty[-1]).sum()) < len(gaps)  # such a column is asked about as that (T281)
+    telling = not nobodys and _SELDOM * int(gaps.sum()) <= short.shape[1] and _is_rare(short.shape[1], marks)
+    return short if telling else short[:, :0]
 
 
 def _is_rare(short: int, marks: Marks) -> bool:

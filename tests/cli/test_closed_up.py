@@ -46,7 +46,7 @@ def test_blanks_closed_up_to_the_right(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     "heaps",
     [
-        {"○○○○○×": 50, "○○○○×○": 3, "○○○○○_": 30},
+        {"○○○○○×": 40, "○○○○×○": 1, "○○○○○_": 50},
         {**OPPOSING, "○○○○○_": 20, "○○_○○○": 3},
     ],
     ids=["the last is the one whom all pass over", "others are left blank too"],

@@ -94,8 +94,9 @@ def test_votes_with_their_unit_and_nothing_else(unit: str, tmp_path: Path) -> No
     assert [one["code"] for one in run.json["problems"] if one["severity"] == "error"] == ["T319"]
 
 
-def test_a_file_that_is_called_corrected_and_elects_others(tmp_path: Path) -> None:
-    a_workbook(a_whole_folder(tmp_path) / "更正后.xlsx", {"党委委员": ballot_rows([*TEN[6:9], *TEN[3:]])})
+@pytest.mark.parametrize("name", ["更正后", "未改完"])
+def test_a_file_with_a_telling_name_that_elects_others(name: str, tmp_path: Path) -> None:
+    a_workbook(a_whole_folder(tmp_path) / f"{name}.xlsx", {"党委委员": ballot_rows([*TEN[6:9], *TEN[3:]])})
     said = tally("count", "ballots.xlsx", cwd=tmp_path).err
     assert (said.count("T873"), "当选人不同" in said) == (1, True)
 
@@ -121,8 +122,8 @@ def test_a_cell_inserted_above_the_names(tmp_path: Path) -> None:
     assert (said.count("错误 T"), "向下错了一行" in said) == (1, True)
 
 
-def test_a_counted_file_that_is_called_corrected_or_unfinished(tmp_path: Path) -> None:
-    for name, warned in (("更正后", False), ("未改完", True), ("不要这个", True)):
+def test_a_counted_file_that_is_called_unfinished(tmp_path: Path) -> None:
+    for name, warned in (("录完了", False), ("未改完", True), ("不要这个", True)):
         file = a_workbook(a_folder(tmp_path / name) / f"{name}.xlsx", {"党委委员": ballot_rows(TEN)})
         assert ("T885" in tally("count", file).err) == warned
 
@@ -150,3 +151,13 @@ def test_notes_in_the_column_of_hints(tmp_path: Path) -> None:
     )
     run = tally("count", a_workbook(a_folder(tmp_path) / "b.xlsx", {"党委委员": rows}))
     assert (run.status, re.findall(r"T\d{3}", run.err)) == (0, ["T885"])
+
+
+def test_a_corrected_file_that_elects_the_same_is_still_named(tmp_path: Path) -> None:
+    a_workbook(a_whole_folder(tmp_path) / "更正后.xlsx", {"党委委员": ballot_rows([*TEN[:9], "×○○×"])})
+    assert "注意 T873  更正后.xlsx" in tally("count", "ballots.xlsx", cwd=tmp_path).err
+
+
+def test_other_files_of_one_among_many_elections(tmp_path: Path) -> None:
+    (a_whole_folder(tmp_path / "柳溪镇") / "b.pdf").write_bytes(b"%PDF")
+    assert tally("count", "--all", tmp_path).account.startswith("柳溪镇 选举目录里还有")

@@ -22,7 +22,6 @@ from tally.sheets.grid import Grid
 _UNFINISHED = (
     "(?<!没)有错|待改|还没[录改]|[未没][录改]完|未核对|不要(这|用)|^(?!.*已).*([列行](对调|[弄录写]?反了)|未[扣剔]除)"
 )
-_MENDED = regex("(更正|修正|调整)后")  # over a column it announces other figures; a file so called has them
 _OF_A_PILE = regex(
     r"(?a:[\w\s.~-]*)号?|(?!.*([含不缺少漏差没未除半]|部分))(.{0,2}|.{1,5}[组团箱片村镇乡页版稿遍份日]|已核对|\d+选\d+|.{1,3}录入?|.*委员)"
 )
@@ -32,8 +31,7 @@ _LONGEST, _MOST = 20, 50  # characters of a remark; remarks that are looked at
 
 def note_in_name(file: str, stem: str, contests: Sequence[Contest]) -> Iterator[Problem]:
     """Warn where a file or a sheet is called after what is wrong in it (T885)."""
-    wrong = re.search(_UNFINISHED, stem) or says_faulty(stem) or of_votes(stem, contests, set())
-    if not stem.isascii() and wrong and not _MENDED.fullmatch(stem):
+    if not stem.isascii() and (re.search(_UNFINISHED, stem) or says_faulty(stem) or of_votes(stem, contests, set())):
         found = say("名称里写着“{note}”，计票时没有照它改", note=stem[:50])
         yield warning("T885", file, found, say("对照这几张选票；录错的改正，没有错的不用改"))
 

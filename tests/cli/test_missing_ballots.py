@@ -169,3 +169,10 @@ def test_places_are_merged_from_the_folders_that_they_sent(town: Path) -> None:
         tally("count", f"{name}.xlsx", "--partial", "--place", name, "--out", f"送来的/{name}", cwd=town)
     assert tally("merge", "送来的/一组", "送来的/二组", "送来的/四组", cwd=town).status == 0
     assert "T507" in tally("merge", "送来的/一组", "送来的/二组", cwd=town).err
+
+
+def test_a_folder_is_merged_again_beside_the_copies_in_its_out(town: Path) -> None:
+    for name in ("一组", "二组", "四组"):
+        tally("count", f"{name}.xlsx", "--partial", "--place", name, "--out", ".", cwd=town)
+    assert [tally("merge", ".", cwd=town).status for _ in range(2)] == [0, 0]
+    assert tally("merge", "长" * 300, cwd=town).status == 1

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from pathlib import Path
 from typing import Annotated
 
@@ -14,7 +15,10 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, Problems
 
 Partials = Annotated[
-    list[str], typer.Argument(metavar="PARTIAL…", help="各计票点的分计票结果（NAME.partial.json）", show_default=False)
+    list[str],
+    typer.Argument(
+        metavar="PARTIAL…", help="各计票点的分计票结果（NAME.partial.json），或它们所在的文件夹", show_default=False
+    ),
 ]
 Out = Annotated[
     str | None, typer.Option("--out", metavar="DIR", help="写到哪个文件夹（默认选举目录下的 out/）", show_default=False)
@@ -22,9 +26,12 @@ Out = Annotated[
 
 
 def _within(path: str) -> list[str]:
-    """Return the partial counts in a folder, or in its out/: people bring what is on the memory stick."""
-    inside = (file for pattern in ("", "out/") for file in Path(path).glob(f"{pattern}[!.]*.partial.json"))
-    return sorted(map(str, inside)) or [path]
+    """Return the partial counts in a folder and in its out/, where a merge leaves copies of those that it took."""
+    with suppress(OSError):
+        own, left = (sorted(Path(path).glob(f"{pattern}[!.]*.partial.json")) for pattern in ("", "out/"))
+        copies = {file.read_bytes() for file in own}
+        return [*map(str, own), *(str(file) for file in left if file.read_bytes() not in copies)] or [path]
+    return [path]
 
 
 @with_console

@@ -53,3 +53,12 @@ def test_blanks_closed_up_to_the_right(tmp_path: Path) -> None:
 )
 def test_honest_blanks_at_the_end(heaps: dict[str, int], tmp_path: Path) -> None:
     assert ASKED not in said_of(tmp_path, heaps)
+
+
+def test_rows_of_several_teams_are_not_laid_to_the_first(tmp_path: Path) -> None:
+    ballots = [marks for marks, times in {**OPPOSING, "○○○○○_": 20}.items() for _ in range(times)]
+    Random(7).shuffle(ballots)
+    head, *rows = ballot_rows(ballots, ("票号", *PEOPLE))
+    sheets = {"一组": [head, *rows[:40]], "二组": [head, *rows[40:]]}
+    file = a_workbook(a_folder(tmp_path, names=PEOPLE, seats=5, present=len(rows)) / "b.xlsx", sheets)
+    assert "T888  党委委员\n    有20张票的空格" in tally("count", file).err

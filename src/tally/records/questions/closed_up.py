@@ -53,7 +53,8 @@ def _at(order: Sequence[int], piles: Sequence[Pile], result: ContestResult) -> I
             name=result.contest.candidates[order[-1]].name,
             names=names,
         )
-        yield warning("T888", piles[0].name, found, say("对照几张有弃权的原票；错了列的照原票改正，没有错的不用改"))
+        where = result.contest.office if piles[1:] else piles[0].name  # the rows are of all teams
+        yield warning("T888", where, found, say("对照几张有弃权的原票；错了列的照原票改正，没有错的不用改"))
 
 
 def _short_rows(marks: Marks) -> Marks:

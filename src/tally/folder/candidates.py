@@ -20,20 +20,9 @@ from tally.domain.regex import regex
 from tally.folder.both_lists import A_SHEET_EACH, ticked_for_the_other
 from tally.folder.candidate_notes import doubting_notes, put_out_of_use
 from tally.folder.columns import Column, Row
-from tally.folder.odd_rows import (
-    after_a_gap,
-    after_the_end,
-    beyond_the_numbers,
-    headed_again,
-    listed_twice,
-    not_printed,
-    odd_rows,
-    signed_by_a_counter,
-    specimens,
-    spelt_twice,
-)
+from tally.folder.doubtful_rows import doubtful_rows
 from tally.folder.people import read_people
-from tally.folder.serial_numbers import out_of_line, rearranged, struck_numbers
+from tally.folder.serial_numbers import rearranged
 from tally.names.misnomers import misnomers
 from tally.names.namesakes import told_apart
 from tally.names.normalise import normalise
@@ -42,7 +31,7 @@ from tally.names.unlike_names import unlike_names
 from tally.sheets.annotations import annotates
 from tally.sheets.delimited import decode
 from tally.sheets.paths import SheetPath
-from tally.sheets.table import Table, addressed
+from tally.sheets.table import Table
 from tally.sheets.workbook import open_workbook
 
 _OTHER_BODY = {
@@ -123,30 +112,13 @@ def read_candidates(table: Table, leaders: Sequence[str] = (), kind: Kind = Kind
         )
         for row in put_out_of_use(table, rows)
     ]
-    problems += _rows_of_no_candidate(table, rows, problems)
+    problems += doubtful_rows(table, rows, problems)
     posts = tuple(post for post in leaders if not any(holds_office(one.post, post, kind) for one in candidates))
     if candidates and posts:
         found = say("名单里没有人拟任{posts}", posts=posts)
         remedy = say("在“拟任职务”一列填上，选票上才排在前面；不分先后的，从 election.toml 的 leaders 里删去")
         problems.append(warning("T263", place(table.file, table.sheet), found, remedy, "B3"))
     return CandidateList(tuple(candidates), places, tuple(problems), (*rearranged(table, rows),))
-
-
-def _rows_of_no_candidate(table: Table, rows: Sequence[Row], told: Sequence[Problem]) -> list[Problem]:
-    """Warn of the rows that may be none of the list's people; once of each, and not of those `told` of already."""
-    said = _rows_in(told)
-    problems = [*out_of_line(table, rows, said), *struck_numbers(table, rows, said)]
-    problems += [*listed_twice(table, rows)] or spelt_twice(table, rows)
-    unsaid = [row for row in rows if row.number not in said]
-    odd = ([*ask(table, unsaid)] for ask in (odd_rows, specimens, signed_by_a_counter, not_printed))
-    problems += next(filter(None, odd), [])
-    parted = ([*ask(table, rows)] for ask in (headed_again, after_the_end, after_a_gap, beyond_the_numbers))
-    first = () if said else next(filter(None, parted), [])
-    return [*problems, *(one for one in first if one.code == "T278" or _rows_in([one]).isdisjoint(_rows_in(problems)))]
-
-
-def _rows_in(problems: Sequence[Problem]) -> set[int]:
-    return {cell[0] for one in problems if one.severity is not Severity.INFO and (cell := addressed(one.place))}
 
 
 def _of_the_other_body(table: Table, rows: Sequence[Row], kind: Kind) -> Iterator[Problem]:

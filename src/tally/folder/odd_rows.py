@@ -22,7 +22,7 @@ _A_PAGE = 16  # people
 _OF_A_COMMITTEE = 40  # people; among the hundreds of a list of delegates some are called alike
 _PARTICULARS = ("gender", "born", "position", "distinction")
 _IDENTITY = regex(r"[1-9]\d{5}(19|20)\d{9}[\dXx]")
-_COUNTS_VOTES = regex("(大会)?总?[监计唱记]票[人员]|[填制]表人|(大会|会务)工作人员|.{0,8}(指导|督导)组(副?组长|成员)")
+_OF_THE_STAFF = regex("(大会)?总?[监计唱记]票[人员]|[填制]表人|(大会|会务)工作人员|.{0,8}(指导|督导)组(副?组长|成员)")
 _MADE_IT = regex(rf"(\w{{2,3}}?)({WORK}|{OTHER_WORK}|[制审填])")  # 罗白云填报, without a space
 _OF_EXAMPLES = ("张三", "李四", "王五")
 _NO_PERSON_S = {
@@ -72,18 +72,21 @@ def after_a_gap(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
             return
 
 
-def signed_by_a_counter(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
-    """Warn of somebody at the end of a list whose post is to count the votes, or who made it (T281): that is who
-    signed it."""
+def signers(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
+    """Warn of somebody at the end of a list who is of the staff, or made it (T281): that is who signed it."""
     for row in rows[-_LEADERS:]:
-        if _COUNTS_VOTES.fullmatch(role := row["position"].strip() or row["post"].strip()):
-            found = say("{name}写着是“{role}”，像是签名，却算作了候选人", name=quoted(row["name"]), role=role)
+        if said := _as_a_signer(row):
+            found = say("{name}写着是“{role}”，像是签名，却算作了候选人", name=quoted(said[0]), role=said[1])
             where = table.place(row.number, row.columns["name"])
             yield warning("T281", where, found, say("不是名单上的人，删去这一行"))
-        elif (made := _MADE_IT.fullmatch(row["name"].strip())) and not is_likely_name(made[0]):
-            found = say("{name}写着是“{role}”，像是签名，却算作了候选人", name=made[1], role=made[2])
-            where = table.place(row.number, row.columns["name"])
-            yield warning("T281", where, found, say("不是名单上的人，删去这一行"))
+
+
+def _as_a_signer(row: Row) -> tuple[str, str] | None:
+    """Return the name and the role, be that in its column or run together with the name."""
+    if _OF_THE_STAFF.fullmatch(role := row["position"].strip() or row["post"].strip()):
+        return row["name"], role
+    made = _MADE_IT.fullmatch(row["name"].strip())
+    return (made[1], made[2]) if made and not is_likely_name(made[0]) else None
 
 
 def beyond_the_numbers(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
@@ -134,14 +137,14 @@ def spelt_twice(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
         if key == other or differing - {"position"}:
             continue
         if differing:  # two hands word a post in two ways
-            if first["born"] and row["born"] and is_respelt(key, other):
+            born = first["born"] and row["born"]
+            if is_respelt(key, other) and (born or _is_abridged(first["position"], row["position"])):
                 names = {"name": row["name"], "other": first["name"]}
-                found = say("{name}与{other}读音和出生年月都相同，算作了两名候选人", **names)
-                remedy = say("是同一个人的，删去一行；是两个人的，不用改")
-                yield warning("T281", table.place(row.number, row.columns["name"]), found, remedy)
-            elif is_respelt(key, other) and _is_abridged(first["position"], row["position"]):
-                names = {"name": row["name"], "other": first["name"]}
-                found = say("{name}与{other}读音相同，职务也像是同一个，算作了两名候选人", **names)
+                found = (
+                    say("{name}与{other}读音和出生年月都相同，算作了两名候选人", **names)
+                    if born
+                    else say("{name}与{other}读音相同，职务也像是同一个，算作了两名候选人", **names)
+                )
                 remedy = say("是同一个人的，删去一行；是两个人的，不用改")
                 yield warning("T281", table.place(row.number, row.columns["name"]), found, remedy)
             continue

@@ -184,7 +184,8 @@ def of_another_series(grid: Grid) -> Iterator[Problem]:
 
 
 def _far_beyond(cards: Mapping[int, str]) -> list[int]:
-    """Return the rows whose card has a number above twice as many as have answered: four in five must be present."""
+    """Return the rows whose card has a number above a short series, and above twice as many as have answered: four in
+    five must be present."""
     numbers = {row: said[0] for row, text in cards.items() if (said := re.search(r"\d{1,6}$", text))}
     return [row for row, number in numbers.items() if int(number) > max(2 * len(cards), _A_SERIES)]
 

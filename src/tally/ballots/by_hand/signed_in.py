@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from itertools import pairwise, takewhile
 
 from tally.ballots.by_hand.labels import title_of
@@ -25,7 +25,7 @@ _NO_ELECTOR = regex(r"列席|特邀|旁听|无选举权|预备党员")
 def signed_in(grid: Grid) -> Iterator[tuple[int, int]]:
     """Yield for each such column how many people are ticked off, or have put their name, guests apart; and how many
     are called absent, nought unless these are all the others. A list called so may head its columns with sittings."""
-    for head in grid.rows_with(lambda text: fold(text).endswith("姓名"), HEADER_WITHIN, digits=False)[:1]:
+    for head in _heading_row(grid):
         named = [at for at, text in enumerate(grid.row_texts(head)) if _SIGNS_IN.fullmatch(fold(text))]
         columns = named or _sittings(grid, head)
         lines = (grid.row_texts(row) for row in range(head + 1, grid.rows if columns else 0))
@@ -42,6 +42,10 @@ def signed_in(grid: Grid) -> Iterator[tuple[int, int]]:
             yield from [(came, absent if came + absent == len(rows) and len(named) == 1 else 0)] if came else ()
 
 
+def _heading_row(grid: Grid) -> Sequence[int]:
+    return grid.rows_with(lambda text: fold(text).endswith("姓名"), HEADER_WITHIN, digits=False)[:1]
+
+
 def _sittings(grid: Grid, head: int) -> list[int]:
     headings = map(fold, grid.row_texts(head) if re.search(SIGNS_IN, title_of(grid)) else ())
     return [at for at, text in enumerate(headings) if _OF_A_SITTING.fullmatch(text) and "预备会" not in text]
@@ -49,7 +53,7 @@ def _sittings(grid: Grid, head: int) -> list[int]:
 
 def not_on_leave(grid: Grid) -> Iterator[int]:
     """Yield how many people a list has besides those whom a remark calls absent, where there are any."""
-    for head in grid.rows_with(lambda text: fold(text).endswith("姓名"), HEADER_WITHIN, digits=False)[:1]:
+    for head in _heading_row(grid):
         if "备注" in (headings := grid.row_texts(head)):
             names = next(at for at, text in enumerate(headings) if fold(text).endswith("姓名"))
             cells = zip(*(grid.column_texts(at, head + 1) for at in (names, headings.index("备注"))), strict=True)
@@ -60,7 +64,7 @@ def not_on_leave(grid: Grid) -> Iterator[int]:
 def who_came(grid: Grid) -> dict[str, bool]:
     """Return by key whether each person of a list may have voted: all but guests and those only called absent."""
     found: dict[str, bool] = {}
-    for head in grid.rows_with(lambda text: fold(text).endswith("姓名"), HEADER_WITHIN, digits=False)[:1]:
+    for head in _heading_row(grid):
         columns = [at for at, text in enumerate(grid.row_texts(head)) if fold(text).endswith("姓名")]
         for row in map(grid.row_texts, range(head + 1, grid.rows)):
             for at, end in pairwise((*columns, len(row))):

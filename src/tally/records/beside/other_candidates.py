@@ -39,6 +39,7 @@ _LEAVING = regex("退出|不再|取消")  # in the name of a file that may be of
 _SEATS, _OF_THE_PAST = regex(r"(?m)^seats *= *(\d{1,6}) *#(.{1,80})"), regex("上[届次轮]|[原曾已]|此前|第.[次轮]")
 _SHORT, _SMALL = 4096, 1 << 18  # bytes; a longer text is a speech or a method
 _FILES, _FEW = 8, 2  # looked into; people whom a later list lacks
+_HEADED_WITHIN = 8  # rows
 _NAME = 20  # characters
 _REMEDY = say("退出的，写 withdrawn，再核对差额；没有退出的，不用改")
 
@@ -190,7 +191,7 @@ def _called_anything(folder: Path) -> list[Path]:
 
 def _is_a_version(path: Path, rows: Sequence[Sequence[str]], people: Collection[str]) -> bool:
     """Whether a sheet has a column 姓名 with nobody in it but some of the `people` (keys)."""
-    head = next((at for at, row in enumerate(rows[:_FILES]) if "姓名" in row), None)
+    head = next((at for at, row in enumerate(rows[:_HEADED_WITHIN]) if "姓名" in row), None)
     if head is None or OF_OTHERS.search(path.stem) or _EARLIER.search(path.stem) or "代表" in path.stem:
         return False
     cells = (text for row in rows[head + 1 :] for text in row[rows[head].index("姓名") :][:1])

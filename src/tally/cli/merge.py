@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from contextlib import suppress
 from pathlib import Path
 from typing import Annotated
 
@@ -26,12 +25,9 @@ Out = Annotated[
 
 
 def _within(path: str) -> list[str]:
-    """Return the partial counts in a folder and in its out/, where a merge leaves copies of those that it took."""
-    with suppress(OSError):
-        own, left = (sorted(Path(path).glob(f"{pattern}[!.]*.partial.json")) for pattern in ("", "out/"))
-        copies = {file.read_bytes() for file in own}
-        return [*map(str, own), *(str(file) for file in left if file.read_bytes() not in copies)] or [path]
-    return [path]
+    """Return the partial counts in a folder, or in its out/: people bring what is on the memory stick."""
+    inside = (file for pattern in ("", "out/") for file in Path(path).glob(f"{pattern}[!.]*.partial.json"))
+    return sorted(map(str, inside)) or [path]
 
 
 @with_console

@@ -18,7 +18,7 @@ from tally.scanning.recognition import Recognised, recognise
 from tally.scanning.registration import Registration
 from tally.scanning.sheet import AROUND, SCALE, FlatSheet, ink_of
 from tally.scanning.signs import read_signs
-from tally.scanning.strays import WHOLE, Stray, strays_on
+from tally.scanning.strays import WHOLE, Stray, name_cells, strays_on
 
 if TYPE_CHECKING:
     import numpy as np
@@ -51,7 +51,7 @@ class PageRead:
     set aside. `trace` is the pen's path, by which the same sheet is known again; `wide` a millimetre in widths
     of a page; `odds` what each sign looked like most, and how sure that was. `strays` are ink outside the
     boxes, `of_strays` their pictures by column: only the whole stack tells whether they are a voter's, and
-    what it means that one of the `names` is little like the list's.
+    what it means that one of the `names` is little like the list's, or has more ink in its `cells` than others.
     """
 
     page: PageAt
@@ -69,17 +69,21 @@ class PageRead:
     exchanged: tuple[tuple[int, int], ...] = ()  # candidates whose names seem to have changed places
     strays: tuple[Stray, ...] = ()
     of_strays: dict[str, bytes] = field(default_factory=dict)
+    cells: dict[str, Array] = field(default_factory=dict)
     coded: bool | None = False  # whether its QR code was read; None where its form has none
 
     def doubting(self, columns: Collection[str]) -> PageRead:
         """Return the ballot with the columns of some of its strays left to a person."""
         shown = {column: picture for column, picture in self.of_strays.items() if column in columns}
         signs = self.signs | dict.fromkeys(shown, UNCLEAR)
-        return replace(self, signs=signs, pictures=self.pictures | shown, of_strays={})
+        return replace(self, signs=signs, pictures=self.pictures | shown, of_strays={}, cells={})
 
 
-def read_page(at: PageAt, forms: Sequence[BallotForm], accept_bw: bool = False) -> PageRead:
-    """Read one page; whatever is wrong with it is said of this page alone, as `load` and `recognise` say it."""
+def read_page(at: PageAt, forms: Sequence[BallotForm], accept_bw: bool = False, inked: Iterable[str] = ()) -> PageRead:
+    """Read one page; whatever is wrong with it is said of this page alone, as `load` and `recognise` say it.
+
+    The names of some boxes are known to be `inked`: they get pictures like strays.
+    """
     try:
         page = load(at)
     except UnreadableError as unreadable:
@@ -88,10 +92,10 @@ def read_page(at: PageAt, forms: Sequence[BallotForm], accept_bw: bool = False) 
         sheet = recognise(page, forms, accept_bw=accept_bw)
     except UnreadableError as unfit:
         return _aside(at, page, unfit.code, unfit.found, unfit.remedy)
-    return PageRead(at, PageKind.BLANK) if sheet is None else _ballot(at, page, sheet, accept_bw=accept_bw)
+    return PageRead(at, PageKind.BLANK) if sheet is None else _ballot(at, page, sheet, inked, accept_bw=accept_bw)
 
 
-def _ballot(at: PageAt, page: Page, ballot: Recognised, *, accept_bw: bool) -> PageRead:
+def _ballot(at: PageAt, page: Page, ballot: Recognised, inked: Iterable[str], *, accept_bw: bool) -> PageRead:
     laid, marks = ballot.laid, ballot.marks
     drawn = [mark for cell, mark in marks if not mark.empty and not _named(cell)]
     named = dict(zip(map(id, drawn), read_signs([mark.strokes for mark in drawn]), strict=True))
@@ -120,11 +124,12 @@ def _ballot(at: PageAt, page: Page, ballot: Recognised, *, accept_bw: bool) -> P
     strays = strays_on(page.picture, laid, ballot.sheet)
     of_strays = {
         column: _upright(page.picture, laid) if column == WHOLE else _cut(ballot.sheet, laid.form, column)
-        for column in dict.fromkeys(stray.box for stray in strays)
+        for column in dict.fromkeys((*(stray.box for stray in strays), *inked))
     }
     return PageRead(at, PageKind.BALLOT, laid.form.contest, signs, shown, _trace(marks), wide, odds=odds,
                     names=ballot.names.nearest, exchanged=ballot.names.exchanged,
-                    strays=strays, of_strays=of_strays, coded=ballot.coded)  # fmt: skip
+                    strays=strays, of_strays=of_strays, cells=name_cells(ballot.sheet, laid.form),
+                    coded=ballot.coded)  # fmt: skip
 
 
 def _named(cell: FormCell) -> bool:

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections import Counter, defaultdict
 from collections.abc import Callable, Sequence
+from dataclasses import replace
 from itertools import chain
 from statistics import median, median_high
 
@@ -14,6 +15,7 @@ from tally.counting.engine import Engine, Load, run
 from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.scanning.form import BallotForm
+from tally.scanning.marked_names import marked_names
 from tally.scanning.name_prints import NOT_EVEN_SHIFTED, SAME_PRINT
 from tally.scanning.pages import PageAt
 from tally.scanning.reading import PageKind, PageRead, put_aside, read_page
@@ -74,7 +76,7 @@ def read_stack(
     with engine(Load(len(pages), len(pages) << 22)) as executor:
         read = [*chain(*run(executor, _ballots_on, [(page, forms, accept_bw) for page in pages], one_more))]
     fit = _whole_pages(_of_one_size(_with_one_list(_of_one_print(read)), before))
-    return _stacked(_with_strays(fit), numbered or {}, before)
+    return _stacked(_with_strays(fit, forms, accept_bw=accept_bw), numbered or {}, before)
 
 
 def _ballots_on(page: PageAt, forms: Sequence[BallotForm], accept_bw: bool) -> list[PageRead]:
@@ -139,13 +141,20 @@ def _of_one_size(pages: Sequence[PageRead], before: Sequence[PageRead]) -> list[
     ]
 
 
-def _with_strays(pages: Sequence[PageRead]) -> list[PageRead]:
+def _with_strays(pages: Sequence[PageRead], forms: Sequence[BallotForm], *, accept_bw: bool) -> list[PageRead]:
     """Leave to people what has ink outside its boxes, unless the sheets of its kind came with it."""
     found = list(pages)
     for contest in {page.contest for page in pages if page.kind is PageKind.BALLOT}:
         kind = [at for at, page in enumerate(pages) if page.contest == contest]
-        for at, columns in zip(kind, unusual([pages[at].strays for at in kind]), strict=True):
-            found[at] = pages[at].doubting(columns)
+        strays, marked = unusual([pages[at].strays for at in kind]), marked_names([pages[at].cells for at in kind])
+        for at, columns, names in zip(kind, strays, marked, strict=True):
+            page = pages[at]
+            if not names <= page.of_strays.keys():  # pictures are not made of every name on every sheet
+                again = read_page(
+                    page.page, [form for form in forms if form.contest == contest], accept_bw, sorted(names)
+                )
+                page = replace(page, of_strays=page.of_strays | again.of_strays)
+            found[at] = page.doubting(columns | names)
     return found
 
 

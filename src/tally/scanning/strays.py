@@ -75,6 +75,14 @@ def strays_on(page: Image, laid: Registration, sheet: FlatSheet) -> tuple[Stray,
     return () if bare is None else (*_in_tables(sheet, laid.form, bare), *_below(page, laid, bare))
 
 
+def name_cells(sheet: FlatSheet, form: BallotForm) -> dict[str, Array]:
+    """Return the ink (uint8, 255 is black) in the cell of each name, by its box, but where a sign may run over."""
+    if form.bare is None:
+        return {}
+    ink = (255 * sheet.ink * _free(sheet, form, form.bare)[0]).astype("uint8")
+    return {box: ink[_area(cell, -_LINE)].copy() for cell, box in form.names.items()}
+
+
 def unusual(sheets: Sequence[Sequence[Stray]]) -> list[set[str]]:
     """Return for each sheet of one kind the boxes with strays, but for such as most sheets have in the same place:
     those came with the paper, from another program's print or a seal that is not round. What most write into a cell

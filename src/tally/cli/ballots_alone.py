@@ -88,11 +88,11 @@ def ballots_alone(
     from tally.ballots.inspection.contests_seen import (
         ballots_seen,
         contests_seen,
+        files_seen,
         offices_without_ballots,
         signs_seen,
         two_spellings,
     )
-    from tally.ballots.inspection.files_seen import inspect_file
     from tally.ballots.inspection.unsure_people import inferred_people, unsure_people
     from tally.cli.typed_option import with_typed
     from tally.counting.trial import trial_election
@@ -104,8 +104,7 @@ def ballots_alone(
     refuse(_parted_by_spaces(line, seats))
     files, problems = find_any_files(line.paths)
     refuse(still_open(files, Path()))
-    # With its folder, which may name the office.
-    seen = [replace(inspect_file(file, typed=dict(legend.typed)), shown=str(file.file)) for file in files]
+    seen = files_seen(files, dict(legend.typed))
     parts = ballots_seen(seen)
     if problems or not parts:
         problems += errors_among(problem for file in seen for problem in file.all_problems)

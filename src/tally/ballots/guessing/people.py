@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from dataclasses import replace
 from functools import lru_cache
 
 import numpy as np
@@ -182,3 +183,14 @@ def contest_of(office: str, people: Iterable[str], *, exported: bool = False) ->
 def sole_contest(grid: Grid, people: Iterable[str]) -> tuple[Contest, ...]:
     """Return the contest of some people, called after their sheet."""
     return contest_of(grid.sheet or grid.file, people)
+
+
+def as_listed(contest: Contest, grid: Grid, lists: Collection[Sequence[str]]) -> Contest:
+    """Return a contest with the candidates of that one of some `lists` that has its own, and others whom the sheet
+    names as well: a team may have no mark at all for somebody."""
+    if not lists:
+        return contest
+    own, named = {who.key for who in contest.candidates}, {normalise(text).key for text in grid.words_within(WITHIN)}
+    fitting = (listed for listed in map(candidates_named, lists) if own < {who.key for who in listed} <= named)
+    listed = next(fitting, ())
+    return replace(contest, candidates=listed, seats=len(listed), writein_boxes=len(listed)) if listed else contest

@@ -9,7 +9,7 @@ from itertools import combinations
 from pathlib import PurePath
 
 from tally.ballots.guessing.people import candidates_named
-from tally.ballots.inspection.files_seen import FileSeen, PartSeen
+from tally.ballots.inspection.files_seen import FileSeen, PartSeen, inspect_file
 from tally.ballots.layouts.office_titles import committees_in, office_in
 from tally.ballots.layouts.tallies.team_names import is_sum, sums_up
 from tally.ballots.other_team import teams_named
@@ -25,6 +25,7 @@ from tally.names.titles import is_likely_name
 from tally.names.variants import as_simplified
 from tally.rules.book import RuleBook
 from tally.rules.candidate_surplus import verify_margin
+from tally.sheets.paths import SheetPath
 
 _UNNAMED = regex(r"(Sheet|工作表) ?\d+|.*(续表?|[页箱]|副本|补录?|[上下]午[)）]?|[(（][续\d]+[)）]|委员?\d)\d*")
 _OF_A_VOTE = regex("委|书记|长|主[席任]|代表(?!团)|[轮次]|预选|正式|演练")  # what else a sheet is called is a team
@@ -82,6 +83,17 @@ class ContestSeen:
         count = len(self.candidates)
         enough = (seats for seats in range(count, 1, -1) if verify_margin(book, self.kind, seats, count).holds)
         return next(enough, 1)
+
+
+def files_seen(files: Sequence[SheetPath], typed: Mapping[str, str]) -> list[FileSeen]:
+    """Look into the files of one count; those with a table that cannot be read by itself once more, with the
+    candidates of the others. Each is shown with its folder, which may name the office."""
+    seen = [inspect_file(file, typed=typed) for file in files]
+    lists = [*dict.fromkeys(part.candidates for part in ballots_seen(seen))][:_MOST_LISTS]
+    for at, file in enumerate(seen) if lists else ():
+        if any(part.ballots is None for sheet in file.sheets for part in sheet.parts):
+            seen[at] = inspect_file(files[at], typed=typed, lists=lists)
+    return [replace(one, shown=str(file.file)) for one, file in zip(seen, files, strict=True)]
 
 
 def ballots_seen(files: Sequence[FileSeen]) -> list[PartSeen]:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import field, replace
 from itertools import takewhile
 from pathlib import Path
@@ -17,7 +17,7 @@ from tally.ballots.diagnosis.shared_rows import of_its_contest
 from tally.ballots.exports.profiled import recognised
 from tally.ballots.exports.ranked import PROFILE, people_of_ranks
 from tally.ballots.guessing.contests import guess_contests, seats_said
-from tally.ballots.guessing.people import may_be_person
+from tally.ballots.guessing.people import as_listed, may_be_person
 from tally.ballots.guessing.tables import first_of_figures
 from tally.ballots.heading_words import COVER
 from tally.ballots.headings import read_headings
@@ -121,10 +121,11 @@ def inspect_file(
     election: Election | None = None,
     opened: Workbook | None = None,
     typed: Mapping[str, str] | None = None,
+    lists: Collection[Sequence[str]] = (),
 ) -> FileSeen:
     """Look into a file; of an election's candidates where it is given, else of whatever the headings name.
 
-    `typed` are the typists' own signs, each with the one drawn.
+    `typed` are the typists' own signs, each with the one drawn; `lists` the candidates that other sheets have.
     """
     shown = target.file.name
     if target.file.suffix.lower() in COLUMNAR:
@@ -150,7 +151,7 @@ def inspect_file(
             grid = within(grid, target.area)
         grid = _as_drawn(grid, typed) if typed else grid
         beside = shown if named and name not in named else None
-        sheets.append(_sheet(grid, name, place(shown, "" if delimited else name), election, beside))
+        sheets.append(_sheet(grid, name, place(shown, "" if delimited else name), election, beside, lists))
     apart = target.sheet is None and isinstance(workbook, StoredWorkbook) and workbook.apart
     return FileSeen(shown, workbook.sha256, tuple(sheets), workbook.problems, apart)
 
@@ -180,7 +181,14 @@ def _named(sheets: Sequence[str], election: Election | None) -> frozenset[str]:
     return frozenset(name for name in sheets if any(is_of(name, contest) for contest in contests))
 
 
-def _sheet(grid: Grid, name: str, where: str, election: Election | None, beside: str | None) -> SheetSeen:
+def _sheet(
+    grid: Grid,
+    name: str,
+    where: str,
+    election: Election | None,
+    beside: str | None,
+    lists: Collection[Sequence[str]] = (),
+) -> SheetSeen:
     """Look into one sheet; `beside` is the file in which other sheets bear a contest's name and this one does not."""
     parts: list[PartSeen] = []
     problems: tuple[Problem, ...] = ()
@@ -196,7 +204,7 @@ def _sheet(grid: Grid, name: str, where: str, election: Election | None, beside:
             refuse(like_figures(grid))
             profile = PROFILE if recognised(grid) is None and people_of_ranks(grid) else ""
             setting = Setting(UNSAID, profile=profile, choices="any", folder=Path(), name=where)
-            found = _parts(grid, guess_contests(grid), setting)
+            found = _parts(grid, [as_listed(one, grid, lists) for one in guess_contests(grid)], setting)
             said = seats_said(grid)
             parts = [
                 _guessed(_part(part, setting, guessed=True), part, grid, said.get(part.contest.office))

@@ -140,8 +140,8 @@ class Console:
                 f"{cell}  {text}{rule}" if cell else f"{text}{rule}" for cell, text in zip(cells, found, strict=True)
             ]
             lines += [more] if more else []
-        lines += map(self.text, extent(cause, some))
-        remedy = self.text(first.remedy)
+        lines += map(self.text, (*extent(cause, some), *cause.traces))
+        remedy = self.text(cause.remedy)
         lines += [f"→ {remedy}"] if remedy else []
         head = f"{self.text(_SEVERITY[first.severity])} {first.code}  {where}"
         return _harmless("\n    ".join([head, *lines])) + "\n"

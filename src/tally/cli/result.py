@@ -38,6 +38,7 @@ def leave(
     from tally.records.beside.other_files import not_made_use_of
     from tally.records.publish import publish
     from tally.records.questions.look_first import look_first
+    from tally.records.questions.one_slip import under_their_slips
     from tally.records.questions.withheld_approvals import not_asked_again
 
     thoughts = after_counting(canvass, record, places)
@@ -62,10 +63,12 @@ def leave(
     for sentence in _despite_two_entries(canvass, record, thoughts) if record["entry"] == "double" else ():
         console.note(sentence)
     show_unused(console, (*not_made_use_of(canvass, thoughts, record), *beside_candidates(canvass.election)))
-    console.tell((*not_asked_again(canvass, thoughts), *remarks))
+    said, recorded = [*not_asked_again(canvass, thoughts), *thoughts], {*canvass.remarks}
+    said = said if console.verbose else under_their_slips(canvass, said)
+    console.tell((*(one for one in said if one in recorded), *remarks))
     unsaid(console, canvass.remarks)
     if not console.quiet:
-        console.tell((*thoughts, *doubts))
+        console.tell((*(one for one in said if one not in recorded), *doubts))
     if canvass.needs_people:
         raise typer.Exit(NEEDS_PEOPLE)
 

@@ -58,6 +58,7 @@ def try_count(
     from tally.records.count_election import count_election
     from tally.records.questions.fewer_ballots import is_of_a_folder
     from tally.records.questions.look_first import look_first
+    from tally.records.questions.one_slip import under_their_slips
     from tally.records.questions.part_of_the_hall import each_kind_once, more_than_the_hall, part_of_the_hall
     from tally.records.questions.withheld_approvals import is_of_bare_names, not_asked_again
 
@@ -118,7 +119,8 @@ def try_count(
             console.show(sentence)
         console.show(say("试算，什么也没有写。正式计票先建选举目录：{line}", line=line))
     show_unused(console, (*canvass.unused, *slips_beside(canvass, strange)))
-    told = (one for one in (*legends, *remarks, *strange) if one.code != "T403")  # the page says it
+    told = [one for one in (*legends, *remarks, *strange) if one.code != "T403"]  # the page says it
+    told = told if console.verbose else under_their_slips(canvass, told)
     console.tell(_without_a_folder(_of_the_line(one, paths[0]), line) for one in told)
     if canvass.needs_people:
         raise typer.Exit(NEEDS_PEOPLE)

@@ -36,6 +36,7 @@ from tally.records.beside.other_files import not_made_use_of
 from tally.records.count_election import count_election
 from tally.records.publish import publish
 from tally.records.questions.look_first import look_first, shared_by_typists
+from tally.records.questions.one_slip import under_their_slips
 from tally.records.questions.other_readings import printed_as_listed
 from tally.records.store import FILE as RECORD
 from tally.records.store import read_record
@@ -196,10 +197,11 @@ class CountPages:
             if canvass and record
             else ()
         )
+        warned = [one for one in dict.fromkeys(remarks) if one.severity is not Severity.INFO]
         return self.pages.show(
             "count.html",
             result=None if record is None else view(record, self.pages.translate),
-            problems=self.pages.problems(one for one in dict.fromkeys(remarks) if one.severity is not Severity.INFO),
+            problems=self.pages.problems(under_their_slips(canvass, warned) if canvass else warned),
             to_check=[one.render(self.pages.translate) for one in lines],
             once=record is not None and is_entered_once(record),
             typed_here=canvass is not None and not foreign and not scanned_ballots(self.desk, canvass.election),

@@ -81,7 +81,10 @@ class Pages:
         """Return problems as the commands say them. A cause with many places is said once, with the `others`."""
         said: list[dict[str, Any]] = []
         for cause in causes(leading(problems)):
-            first, *others = (problem.as_json(self.translate) for problem in cause.problems)
+            first, *others = (dict[str, Any](problem.as_json(self.translate)) for problem in cause.problems)
+            if cause.traces:
+                first["traces"] = [line.render(self.translate) for line in cause.traces]
+                first["remedy"] = cause.remedy.render(self.translate)
             said += [{**first, "others": others, "cells": cause.cells}] if cause.cells > FEW else [first, *others]
         return said
 

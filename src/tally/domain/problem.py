@@ -7,10 +7,11 @@ workbook once and not eleven times.
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
+from dataclasses import field
 from enum import Enum
 
 from tally.domain.frozen import frozen
-from tally.domain.message import NOTHING, Message, Translate
+from tally.domain.message import NOTHING, Message, Translate, say
 from tally.domain.numerals import in_series
 
 SHOWN, FEW = 3, 5  # places of one cause that are shown; a few are all shown
@@ -30,7 +31,8 @@ class Problem:
 
     `code` can be read over the telephone and never changes its meaning; `place` is `file › sheet › cell`
     as the user sees it; `rule` is a rule id (M1, W6, …) or None. `cells` is how many places it speaks for: the last of
-    very many problems stands for those that are not listed. One that `follows` from another goes when that is mended.
+    very many problems stands for those that are not listed. One that `follows` from another goes when that is mended;
+    its `traces` are warnings that may, and are said below it.
     """
 
     code: str
@@ -41,6 +43,7 @@ class Problem:
     rule: str | None = None
     cells: int = 1
     follows: bool = False
+    traces: tuple[Problem, ...] = field(default=(), compare=False)
 
     def as_json(self, translate: Translate = str) -> dict[str, str | None]:
         """Return the problem as the contract writes it (section 5)."""
@@ -82,6 +85,21 @@ class Cause:
         return sum(problem.cells for problem in self.problems)
 
     @property
+    def traces(self) -> tuple[Message, ...]:
+        """Return a line for each warning that may come of this cause."""
+        return tuple(
+            say("可能由此而来（{code} {place}）：{found}", code=one.code, place=one.place, found=one.found)
+            for problem in self.problems
+            for one in problem.traces
+        )
+
+    @property
+    def remedy(self) -> Message:
+        """Return what to do; if this is no fault, its traces are of another."""
+        then = say("{remedy}。这里没有错的，再查“由此而来”的各处", remedy=self.first.remedy)
+        return then if self.traces else self.first.remedy
+
+    @property
     def listed(self) -> tuple[Problem, ...]:
         """Return the problems that speak for one place each."""
         return tuple(problem for problem in self.problems if problem.cells == 1) or self.problems
@@ -97,7 +115,6 @@ def leading(problems: Iterable[Problem]) -> list[Problem]:
 def causes(problems: Iterable[Problem]) -> list[Cause]:
     """Gather problems by their cause, in the order in which the causes were met; the files of each as people count.
 
-    >>> from tally.domain.message import say
     >>> unread = [error("T339", place("a", cell), say("“1”"), say("○")) for cell in ("B2", "C2")]
     >>> [(cause.first.place, cause.cells) for cause in causes([*unread, error("T338", "a", say("末尾"))])]
     [('a › B2', 2), ('a', 1)]

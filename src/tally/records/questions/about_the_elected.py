@@ -11,7 +11,7 @@ from tally.counting.canvass import Canvass, ContestResult, Pile
 from tally.counting.strangers import misspelt_candidates
 from tally.counting.twice.rows_twice import COPY
 from tally.domain.problem import Problem
-from tally.records.questions.at_stake import is_told
+from tally.records.questions.at_stake import SLIPS, is_told
 from tally.records.questions.bundles import bundles
 from tally.records.questions.closed_up import closed_up
 from tally.records.questions.deciding_runs import deciding_runs
@@ -27,6 +27,7 @@ from tally.records.questions.fewer_ballots import (
 from tally.records.questions.like_piles import equal_stretches, like_piles
 from tally.records.questions.missed_keys import missed_keys, missed_tabs
 from tally.records.questions.not_on_the_ballot import added_last, empty_columns, hardly_chosen, not_printed
+from tally.records.questions.one_slip import by_itself, is_of
 from tally.records.questions.other_columns import other_columns
 from tally.records.questions.other_readings import other_order_on_trial, other_readings
 from tally.records.questions.right_to_stand import (
@@ -49,8 +50,27 @@ _FEW = 5  # ballots
 
 def about_the_elected(canvass: Canvass, record: Mapping[str, Any], *, trial: bool = False) -> list[Problem]:
     """Ask where a likely slip in what was counted would mean that others are elected."""
+    problems, read = _of_the_marks(canvass, record, trial=trial), _as_far_as_read(canvass)
+    for result in canvass.results if len(canvass.results) > 1 else ():  # a slip silences no other contest's question
+        if any(one.code in SLIPS and not is_of(one, result) for one in (*canvass.remarks, *problems)):
+            problems += _new_in(
+                result, _of_the_marks(by_itself(canvass, result), record, trial=trial), canvass, problems
+            )
+    nobodys = _once_a_name(
+        *(empty_columns(canvass) if trial else ()),
+        *not_printed(canvass),
+        *hardly_chosen(read),
+        *added_last(read, trial=trial),
+    )
+    if trial:
+        return [*problems, *short_on_trial(canvass), *nobodys, *other_order_on_trial(canvass)]
+    problems += nobodys
+    return [*problems, *short_of_people(canvass), *not_returned(canvass), *other_readings(canvass, record)]
+
+
+def _of_the_marks(canvass: Canvass, record: Mapping[str, Any], *, trial: bool) -> list[Problem]:
     problems = [*like_piles(canvass), *right_to_stand(canvass), *misspelt_candidates(canvass)]
-    read = replace(canvass, results=tuple(one for one in canvass.results if not _waits_for_a_sign(canvass, one)))
+    read = _as_far_as_read(canvass)
     problems += (*withheld_approvals(read), *unlike_piles(read), *seats_unused(read), *split_votes(record))
     problems += (*just_over_half(read, trial=trial), *fewer_entitled(canvass), *unsettled_figures(canvass))
     problems += (*more_than_printed(canvass), *two_of_a_name(canvass))
@@ -72,16 +92,19 @@ def about_the_elected(canvass: Canvass, record: Mapping[str, Any], *, trial: boo
         problems += ask(read, tuple(problems))
     problems += lines_again(canvass, tuple(problems))
     problems += bundles(canvass, tuple(problems), trial=trial)
-    nobodys = _once_a_name(
-        *(empty_columns(canvass) if trial else ()),
-        *not_printed(canvass),
-        *hardly_chosen(read),
-        *added_last(read, trial=trial),
-    )
-    if trial:
-        return [*problems, *short_on_trial(canvass), *nobodys, *other_order_on_trial(canvass)]
-    problems += nobodys
-    return [*problems, *short_of_people(canvass), *not_returned(canvass), *other_readings(canvass, record)]
+    return problems
+
+
+def _new_in(
+    result: ContestResult, asked: Sequence[Problem], canvass: Canvass, said: Sequence[Problem]
+) -> list[Problem]:
+    """Return the slips that are `asked` about in piles of a contest of which none was `said`."""
+    untold = replace(result, piles=tuple(pile for pile in result.piles if not is_told(pile, canvass, said)))
+    return [one for one in asked if one.code in SLIPS and is_of(one, untold)]
+
+
+def _as_far_as_read(canvass: Canvass) -> Canvass:
+    return replace(canvass, results=tuple(one for one in canvass.results if not _waits_for_a_sign(canvass, one)))
 
 
 def of_the_teams(canvass: Canvass) -> list[Problem]:

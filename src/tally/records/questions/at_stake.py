@@ -12,12 +12,12 @@ from tally.domain.problem import Problem, place
 Votes = Counter[int | str]
 
 A_MINORITY = 3  # ballots; halls that are of one mind have equal piles and heaps
-_SLIPS = ("T322", "T875", "T876", "T880", "T881", "T883", "T888")
+SLIPS = ("T322", "T875", "T876", "T880", "T881", "T883", "T888")
 
 
 def is_told(pile: Pile, canvass: Canvass, said: Sequence[Problem]) -> bool:
     """Whether a slip was named in a pile already: one slip leaves several traces, and gets one message."""
-    places = [one.place for one in (*canvass.remarks, *said) if one.code in _SLIPS]
+    places = [one.place for one in (*canvass.remarks, *said) if one.code in SLIPS]
     return any(f"{where} › ".startswith(f"{pile.name} › ") for where in places)  # 组1 is not told of with 组10
 
 

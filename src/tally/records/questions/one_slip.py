@@ -1,0 +1,79 @@
+"""One slip leaves several traces (一处失误的几种迹象), and gets one message; a slip in another contest gets its own.
+
+A column left empty also makes its pile unlike the others, and the others unlike it. Nothing is taken away here: what
+may follow from a slip is said below it, so that people look at one place first.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
+
+from tally.counting.canvass import Canvass, ContestResult, Pile
+from tally.domain.problem import Problem, Severity, place
+from tally.records.questions.at_stake import SLIPS
+from tally.records.questions.withheld_approvals import LOOK_AGAIN
+from tally.sheets.table import addressed
+
+_LEADING = ("T876", "T881", "T883", "T880")  # from what says most of a slip to what says least
+# Other remedies name other causes: a setting, a ruling, a file.
+_LOOK_AT_THE_BALLOTS = ("对照这几张选票", "抽几张票对照", LOOK_AGAIN.template, "对照签了字的计票单")
+
+
+def is_of(problem: Problem, result: ContestResult) -> bool:
+    """Whether a problem lies in a pile of a contest; of several on one sheet, in a column of its candidates."""
+    return any(_lies_in(problem, pile, result) for pile in result.piles)
+
+
+def _lies_in(problem: Problem, pile: Pile, result: ContestResult) -> bool:
+    cell, sheet = addressed(problem.place), problem.place.rpartition(" › ")[0]
+    if cell and pile.name == place(sheet, result.contest.office):
+        return cell[1] in (*pile.columns, None)
+    return f"{problem.place} › ".startswith(f"{pile.name} › ")
+
+
+def by_itself(canvass: Canvass, result: ContestResult) -> Canvass:
+    """Return the count of one contest, as if no slip had been found in any other."""
+    others = [one for one in canvass.results if one is not result]
+
+    def is_anothers(problem: Problem) -> bool:
+        return problem.code in SLIPS and not is_of(problem, result) and any(is_of(problem, one) for one in others)
+
+    return replace(canvass, results=(result,), remarks=tuple(one for one in canvass.remarks if not is_anothers(one)))
+
+
+def under_their_slips(canvass: Canvass, problems: Iterable[Problem]) -> list[Problem]:
+    """Return the problems of a count with each contest's `traces` below the warning that tells most of its slip."""
+    said = [*problems]
+    for result in canvass.results:
+        own = [one for one in said if _is_a_trace(one) and is_of(one, result)]
+        leads = [one for one in own if one.code in _LEADING]
+        if not leads:
+            continue
+        lead = min(leads, key=lambda one: (not addressed(one.place), _LEADING.index(one.code)))
+        traces = [one for one in own if one is not lead and not _is_a_slip_too(one, lead, result)]
+        traces += _overvotes_in(lead, result, said)
+        said = [replace(one, traces=tuple(traces)) if one is lead else one for one in said if one not in traces]
+    return said
+
+
+def _is_a_trace(problem: Problem) -> bool:
+    of_marks = problem.severity is Severity.WARNING and problem.code in (*_LEADING, "T888") and not problem.traces
+    return of_marks and problem.remedy.template.startswith(_LOOK_AT_THE_BALLOTS)
+
+
+def _is_a_slip_too(problem: Problem, lead: Problem, result: ContestResult) -> bool:
+    """Whether a warning is of the lead's own cause, or points at cells or ballots of another pile: no comparison of
+    piles finds those."""
+    points = addressed(problem.place) or problem.remedy == LOOK_AGAIN
+    beside = any(_lies_in(problem, pile, result) and _lies_in(lead, pile, result) for pile in result.piles)
+    return bool(points and not beside) or (problem.code, problem.remedy) == (lead.code, lead.remedy)
+
+
+def _overvotes_in(lead: Problem, result: ContestResult, said: Sequence[Problem]) -> list[Problem]:
+    """Return the question about the seats (T856) where the ballots beside the slip's pile show that they are right."""
+    parts = [part for pile in result.piles for part in pile.teams.values() or (pile,)]
+    sound = [one.count for one in parts if not f"{lead.place} › ".startswith(f"{one.name} › ")]
+    void, ballots = sum(one.ballots - one.valid for one in sound), sum(one.ballots for one in sound)
+    seats = place("election.toml", result.contest.id, "seats")
+    return [one for one in said if (one.code, one.place) == ("T856", seats)] if 10 * void < ballots else []

@@ -27,36 +27,45 @@ def marked_names(sheets: Sequence[Mapping[str, Array]]) -> list[set[str]]:
 
     A sheet is its `name_cells`. Of fewer than five nothing is known.
     """
-    found: list[set[str]] = [set() for _ in sheets]
+    return [{box for box, extra in own.items() if extra >= _LEAST} for own in _compared(sheets)]
+
+
+def printed_alike(sheets: Sequence[Mapping[str, Array]]) -> list[set[str]]:
+    """Return for each such sheet the boxes of the names that are known to have the strokes of the others, no more."""
+    return [{box for box, extra in own.items() if extra < _LEAST} for own in _compared(sheets)]
+
+
+def _compared(sheets: Sequence[Mapping[str, Array]]) -> list[dict[str, int]]:
+    found: list[dict[str, int]] = [{} for _ in sheets]
     for box in {box for sheet in sheets for box in sheet}:
         whose = [at for at, sheet in enumerate(sheets) if box in sheet]
         for at, extra in zip(whose, _extra_ink([sheets[at][box] for at in whose]), strict=True):
-            found[at] |= {box} if extra >= _LEAST else set()
+            found[at] |= {} if extra is None else {box: extra}
     return found
 
 
-def _extra_ink(cells: Sequence[Array]) -> list[int]:
-    """Return for each picture of one name's cell how many pixels are inked beyond the print."""
+def _extra_ink(cells: Sequence[Array]) -> list[int | None]:
+    """Return for each picture of one name's cell how many pixels are inked beyond the print; None of another."""
     import numpy as np
 
-    high, wide = np.min([cell.shape for cell in cells], axis=0)
+    high, wide = np.min([cell.shape[1:] for cell in cells], axis=0)
     if len(cells) < _FEWEST or min(high, wide) <= 2 * _SHIFT:
-        return [0] * len(cells)
-    own = [cell[(len(cell) - high) // 2 :][:high, :wide] for cell in cells]  # words stand in the middle of their row
+        return [None] * len(cells)
+    own = [cell[:, (cell.shape[1] - high) // 2 :][:, :high, :wide] for cell in cells]  # words stand in mid-row
     some = own[:: -(-len(own) // _TELLING)]
-    rough = np.median(some, axis=0)
-    usual = np.median([_laid_on(rough, cell) for cell in some], axis=0)
-    return [_beyond(_laid_on(usual, cell), usual) for cell in own]
+    rough = np.median(some, axis=0)[0]
+    usual = np.median([_laid_on(rough, cell)[0] for cell in some], axis=0)
+    return [_beyond(*_laid_on(usual, cell), usual=usual) for cell in own]
 
 
-def _beyond(cell: Array, usual: Array) -> int:
+def _beyond(cell: Array, judged: Array, *, usual: Array) -> int | None:
     import numpy as np
 
     strokes = usual > usual.max() / 2
     if not strokes.any() or np.mean(_darkest_near(cell)[strokes] < usual[strokes] / 3) > _LACKING:
-        return 0
+        return None
     darker = max(float(np.median(cell[strokes] / usual[strokes])), 1.0)
-    return int(np.count_nonzero(cell > _BOLDER * darker * _darkest_near(usual) + _PEN))
+    return int(np.count_nonzero(judged > _BOLDER * darker * _darkest_near(usual) + _PEN))
 
 
 def _laid_on(usual: Array, cell: Array) -> Array:
@@ -64,9 +73,11 @@ def _laid_on(usual: Array, cell: Array) -> Array:
     import numpy as np
     from numpy.lib.stride_tricks import sliding_window_view
 
-    places = sliding_window_view(np.pad(cell, _SHIFT).astype(np.float32), cell.shape)
-    fit = np.einsum("abij,ij->ab", places, usual.astype(np.float32))
-    best: Array = places[np.unravel_index(int(fit.argmax()), fit.shape)]
+    padded = np.pad(cell, ((0, 0), (_SHIFT, _SHIFT), (_SHIFT, _SHIFT))).astype(np.float32)
+    places = sliding_window_view(padded, usual.shape, axis=(1, 2))
+    fit = np.einsum("abij,ij->ab", places[0], usual.astype(np.float32))
+    down, across = divmod(int(fit.argmax()), len(fit))
+    best: Array = places[:, down, across]
     return best
 
 

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
 from tally.domain.frozen import frozen
@@ -26,6 +28,7 @@ _FAINT = 0.22  # of the darkness of the printed lines: less is paper
 _LEAST = 0.07
 _GRAIN = 7  # times the unevenness of the paper
 _PALE = 0.01  # of a box on an uneven picture: so much pale ink may be a sign
+_GHOST = 0.5  # of the darkest sign on a sheet
 _SHARED = (0.25, 0.75)  # of a stroke's ink inside a box: less is its neighbour's, more its own, else nobody can say
 
 
@@ -34,8 +37,8 @@ class Mark:
     """The ink of one box: a grey picture of its own strokes alone, empty where there are none.
 
     `framed` says that its printed lines are all there, `doubt` that something other than the shape of the sign is
-    unclear: strokes shared with a neighbour, a frame that is not there. `inside` is the box on the flat sheet, as left,
-    top, right, bottom; `at` where the strokes begin.
+    unclear: strokes shared with a neighbour, a frame that is not there, ink far paler than the voter's. `inside` is
+    the box on the flat sheet, as left, top, right, bottom; `at` where the strokes begin.
     """
 
     strokes: Array
@@ -94,7 +97,19 @@ def marks_of(sheet: FlatSheet, form: BallotForm) -> list[tuple[FormCell, Mark]]:
         framed = min(strengths) > 0.3 * dark
         cut, at = _cut_out(ink, painted, own + 1, inside)
         found.append((cell, Mark(cut, shared or not framed, inside, at, framed)))
-    return found
+    return _without_ghosts(found)
+
+
+def _without_ghosts(marks: Sequence[tuple[FormCell, Mark]]) -> list[tuple[FormCell, Mark]]:
+    """Doubt signs far paler than another on the sheet: they were rubbed out, or came off the sheet above."""
+    import numpy as np
+
+    inks = [0.0 if mark.empty else float(np.percentile(mark.strokes[mark.strokes > 0], 90)) for _, mark in marks]
+    pen = max((ink for (cell, _), ink in zip(marks, inks, strict=True) if cell.box.isdecimal()), default=0.0)
+    return [
+        (cell, replace(mark, doubt=True) if 0 < ink < _GHOST * pen else mark)
+        for (cell, mark), ink in zip(marks, inks, strict=True)
+    ]
 
 
 def _smooth(ink: Array) -> Array:

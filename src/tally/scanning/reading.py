@@ -195,15 +195,15 @@ def _of_a_scanner(picture: Image) -> bool:
 
 
 def _trace(marks: Iterable[tuple[FormCell, Mark]]) -> Array:
-    """Return the pen's path in each box from its top left, a millimetre a pixel."""
+    """Return the pen's path in each box from its top left, a millimetre a pixel. Between two people the boxes are far
+    wider than what is kept: the path goes on at the other edge."""
     import numpy as np
 
     found = []
     for _, mark in marks:
         whole = np.zeros((TRACED * SCALE, TRACED * SCALE), np.float32)
         x, y = (at - edge for at, edge in zip(mark.at, mark.inside, strict=False))
-        part = mark.strokes[max(0, -y) :, max(0, -x) :]
-        area = whole[max(0, y) : max(0, y) + part.shape[0], max(0, x) : max(0, x) + part.shape[1]]
-        area[:] = part[: area.shape[0], : area.shape[1]] > 0
+        path = np.argwhere(mark.strokes > 0) + np.array((y, x))
+        whole[*(path[(path >= 0).all(axis=1)] % len(whole)).T] = 1
         found.append(whole.reshape(TRACED, SCALE, TRACED, SCALE).mean(axis=(1, 3)))
     return np.stack(found).astype(np.float16)

@@ -18,6 +18,8 @@ from tally.scanning.stack import TELL_A_NAME, Stack
 from tally.scanning.strays import WHOLE
 from tally.scanning.workbook import Sheets
 
+_EDITED = 4  # one sheet in so many shows it at least, whatever the scanner
+
 
 def remarks_on(election: Election, stack: Stack, earlier: Sheets, translate: Translate) -> Iterator[Problem]:
     """Yield the warnings on a stack that is added to what an `earlier` scan left."""
@@ -39,13 +41,17 @@ def _other_names(election: Election, stack: Stack) -> Iterator[Problem]:
 
 
 def _exchanged(election: Election, stack: Stack) -> Iterator[Problem]:
-    """Say on which sheets without a code two names that look alike stand in each other's place (T826)."""
+    """Say on which sheets two names that look alike stand in each other's place (T826). A code vouches for single
+    sheets; not for most, since a ballot that is edited in Word keeps it."""
     for contest in election.contests:
-        ballots = [ballot for ballot in stack.ballots.get(contest.id, ()) if not ballot.read.coded]
+        ballots = stack.ballots.get(contest.id, ())
         for pair in sorted({pair for ballot in ballots for pair in ballot.read.exchanged}):
             names = tuple(contest.candidates[at].name for at in pair)
-            if len({*map(name_key, names)}) > 1:  # namesakes fit either way
-                numbers = in_short([str(ballot.number) for ballot in ballots if pair in ballot.read.exchanged])
+            seen = [ballot for ballot in ballots if pair in ballot.read.exchanged]
+            if len(seen) < max(TELL_A_NAME, len(ballots) // _EDITED):
+                seen = [ballot for ballot in seen if not ballot.read.coded]
+            if seen and len({*map(name_key, names)}) > 1:  # namesakes fit either way
+                numbers = in_short([str(ballot.number) for ballot in seen])
                 found = say(
                     "票号{numbers}上，{names}像是互换了位置；仍按空白选票的次序读", numbers=numbers, names=names
                 )

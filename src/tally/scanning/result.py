@@ -101,6 +101,8 @@ class ScanResult:
                 )
             else:
                 yield say("{office}读出{read}张，收回{collected}张，多{gap}张：找扫了两次的和没有投的票", **figures)
+        if not aside and any(read < collected for _, read, collected in self.numbers_off):
+            yield say("不知道漏了哪一张的（两张一起进了纸），不要猜：整摞重扫，用 --replace")
         if self.replaced:
             yield say("上次扫描的录入表和裁定留在 {path}", path=self.replaced)
         if self.open_boxes:

@@ -14,20 +14,24 @@ if TYPE_CHECKING:
 _ALIKE = 0.9  # how much the strokes of two pages agree when they are one sheet; of two sheets, two thirds of it
 _ALIKE_IN_FEW = 0.97  # one × is like another more often (docs/scanning.md)
 _FEWEST = 3  # marked boxes that must agree
+_MADE_UP = 5  # pages
 _AT_ONCE = 256  # pages
 Pair = tuple[int, int]
 
 
-def same_strokes(traces: Sequence[Array | None]) -> dict[int, list[int]]:
+def same_strokes(traces: Sequence[Array | None], added: int = 0) -> dict[int, list[int]]:
     """Return for each page, in the order of the stack, the others whose strokes agree beyond chance.
 
     Where approval takes no sign, a ballot has too few. But sheets that are fed again come in their order, or in the
-    opposite one, and so the pages next to a pair bear it out.
+    opposite one, and so the pages next to a pair bear it out. Nor does it take more where the first few are
+    `added` to an earlier scan: whoever makes up for a missing sheet cannot know which one that is.
     """
     marked = {at: trace for at, trace in enumerate(traces) if trace is not None and trace.any()}
     pages, pairs = [*marked], dict(_alike([*marked.values()]))
     found: dict[int, list[int]] = {}
-    for one, other in (pair for pair in sorted(pairs) if _in_a_row(pair, pairs) >= _FEWEST):
+    few = added if added <= _MADE_UP else 0
+    again = {(one, other) for one, other in pairs if pages[one] < few <= pages[other]}
+    for one, other in (pair for pair in sorted(pairs) if pair in again or _in_a_row(pair, pairs) >= _FEWEST):
         found.setdefault(pages[one], []).append(pages[other])
         found.setdefault(pages[other], []).append(pages[one])
     return found

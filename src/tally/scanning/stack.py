@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections import Counter, defaultdict
 from collections.abc import Callable, Sequence
 from dataclasses import replace
+from functools import cache
 from itertools import chain
 from statistics import median, median_high
 
@@ -15,7 +16,7 @@ from tally.counting.engine import Engine, Load, run
 from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.scanning.form import BallotForm
-from tally.scanning.marked_names import marked_names
+from tally.scanning.marked_names import marked_names, printed_alike
 from tally.scanning.name_prints import NOT_EVEN_SHIFTED, SAME_PRINT
 from tally.scanning.pages import PageAt
 from tally.scanning.reading import PageKind, PageRead, put_aside, read_page
@@ -105,12 +106,18 @@ def _of_one_print(pages: Sequence[PageRead]) -> list[PageRead]:
 
 def _with_one_list(pages: Sequence[PageRead]) -> list[PageRead]:
     """Set aside sheets that no code vouches for, and that have another name where half of their kind plainly have the
-    list's (T826): they are of an earlier print, or round. A name that is crossed out is shown for that."""
+    list's (T826): they are of an earlier print, or round. A name that is crossed out is shown for that, and one
+    with just the strokes of the other sheets is the same, however it compares with the list's."""
     sheets = Counter(page.contest for page in pages)
     usual = {
         contest: [*map(median_high, zip(*(page.names for page in pages if page.contest == contest), strict=True))]
         for contest in {page.contest for page in pages if page.names}
     }
+
+    @cache
+    def alike(contest: str) -> dict[PageAt, set[str]]:
+        kind = [page for page in pages if page.contest == contest]
+        return dict(zip((page.page for page in kind), printed_alike([page.cells for page in kind]), strict=True))
 
     def is_foreign(page: PageRead) -> bool:
         marked = {stray.box for stray in page.strays}
@@ -118,7 +125,10 @@ def _with_one_list(pages: Sequence[PageRead]) -> list[PageRead]:
         alone = page.coded is None and sheets[page.contest] < TELL_A_NAME  # tried again: the empty ballot must tell
         legible = max(page.names, default=0) > SAME_PRINT  # else a fold runs along all of them
         return legible and any(
-            own < NOT_EVEN_SHIFTED and (most > SAME_PRINT or alone) and str(at) not in marked
+            own < NOT_EVEN_SHIFTED
+            and (most > SAME_PRINT or alone)
+            and str(at) not in marked
+            and str(at) not in alike(page.contest)[page.page]
             for at, (own, most) in places
         )
 
@@ -166,7 +176,7 @@ def _stacked(pages: Sequence[PageRead], numbered: dict[str, int], before: Sequen
     ballots = {}
     for contest, read in by_contest.items():
         known = [*read, *(page for page in before if page.contest == contest)]
-        first, same = numbered.get(contest, 0) + 1, same_strokes([page.trace for page in known])
+        first, same = numbered.get(contest, 0) + 1, same_strokes([page.trace for page in known], len(read))
         ballots[contest] = tuple(
             Ballot(number, page, tuple(known[at].page for at in same.get(number - first, ())))
             for number, page in enumerate(read, start=first)

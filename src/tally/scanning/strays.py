@@ -76,11 +76,15 @@ def strays_on(page: Image, laid: Registration, sheet: FlatSheet) -> tuple[Stray,
 
 
 def name_cells(sheet: FlatSheet, form: BallotForm) -> dict[str, Array]:
-    """Return the ink (uint8, 255 is black) in the cell of each name, by its box, but where a sign may run over."""
+    """Return the ink (uint8, 255 is black) in the cell of each name, by its box; shape (2, high, wide): all of it,
+    and without the places where a sign may run over."""
+    import numpy as np
+
     if form.bare is None:
         return {}
-    ink = (255 * sheet.ink * _free(sheet, form, form.bare)[0]).astype("uint8")
-    return {box: ink[_area(cell, -_LINE)].copy() for cell, box in form.names.items()}
+    inside, areas = _free(sheet, form, form.bare)[0], {box: _area(cell, -_LINE) for cell, box in form.names.items()}
+    layers = {box: np.stack([sheet.ink[area], sheet.ink[area] * inside[area]]) for box, area in areas.items()}
+    return {box: (255 * ink).astype(np.uint8) for box, ink in layers.items()}
 
 
 def unusual(sheets: Sequence[Sequence[Stray]]) -> list[set[str]]:

@@ -37,6 +37,8 @@ def result_table(record: Mapping[str, Any], translate: Translate, to_look_at: It
     blocks.append(say("核验码 {code}　{entry}", code=shown.check_code, entry=shown.entry).render(translate))
     if is_entered_once(record) and not shown.rehearsal:
         blocks.append("\n".join(line.render(translate) for line in (_ONCE, *to_check(record, to_look_at))))
+    elif not shown.rehearsal and (close := to_check(record)):
+        blocks.append("\n".join(line.render(translate) for line in close))
     if shown.rehearsal:
         blocks.append(say("演练，不作为选举结果").render(translate))
     return "\n\n".join(blocks)
@@ -68,7 +70,10 @@ def _of_all_piles(rulings: Sequence[Mapping[str, Any]]) -> str:
 
 
 def to_check(record: Mapping[str, Any], to_look_at: Iterable[Message] = ()) -> list[Message]:
-    """Return whom, and which ballots, to compare with the paper first; nothing where two entries agree."""
+    """Return whom, and which ballots, to compare with the paper first; nothing where two entries agree. A machine
+    makes none of a typist's slips, but it too reads once."""
+    if record["entry"] == "scanned":
+        return [*close_seats(record)]
     return [*close_seats(record), *to_look_at] if is_entered_once(record) else []
 
 

@@ -7,7 +7,7 @@ write: signs that look alike, notes of their own.
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Container, Iterable, Iterator, Mapping
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from itertools import product
 from pathlib import Path
@@ -32,7 +32,7 @@ from tally.sheets.markup.origin import created
 from tally.sheets.markup.stored_results import formulas
 from tally.sheets.parquet import COLUMNAR
 from tally.sheets.paths import area_of
-from tally.sheets.workbook import open_workbook
+from tally.sheets.workbook import DELIMITED, open_workbook
 
 _BY_A_PROGRAM = "1980"  # the date in every workbook that is written here
 _ELSEWHERE = regex(r"\[\d+\]")  # how a formula names another workbook
@@ -79,6 +79,14 @@ def of_one_origin(folder: Path, first: Iterable[str], second: Iterable[str]) -> 
         if path in made:
             yield say("两份录入都在 {file} 里。两人各录一遍的，不用改；录完以后复制的，不算双人录入。", file=path)
             return
+        if saved := _in_another_form(path, [*made]):
+            yield say(
+                "{second} 与 {first} 格式不同，看不出是不是照另一份另存的。"
+                "两人各录一遍的，不用改；如果是录完以后另存的，不算双人录入：只拿第一份计票。",
+                second=path,
+                first=saved,
+            )
+            return
         when = created(folder / path)
         alike = sorted((one for one in made if made[one] == when), key=lambda one: _team(one) != _team(path))
         for other in alike[:1] if when else ():
@@ -91,6 +99,14 @@ def of_one_origin(folder: Path, first: Iterable[str], second: Iterable[str]) -> 
                     first=other,
                 )
                 return
+
+
+def _in_another_form(path: str, first: Sequence[str]) -> str:
+    """Return the first entry's file for the same ballots, where one of the two is text and the other a workbook:
+    saving as text leaves nothing by which a copy is known."""
+    own = [one for one in first if _team(one) == _team(path)] or first
+    is_text = Path(path).suffix.lower() in DELIMITED
+    return own[0] if own and all((Path(one).suffix.lower() in DELIMITED) != is_text for one in own) else ""
 
 
 def _converted(first: Entry, second: Entry, converted: Converted) -> Iterator[Problem]:

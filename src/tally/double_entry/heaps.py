@@ -71,11 +71,12 @@ def _ballot_for_ballot(a: Sequence[Typed], b: Sequence[Typed]) -> Iterator[Rows]
             heap.appendleft(_part(other, -lacking))
         if met := row.times - max(lacking, 0):
             yield _part(row, met), _part(other, met)
-        yield from ((one, None) for one in _singly(row, lacking))
-    yield from ((None, one) for heap in same.values() for row in heap for one in _singly(row, row.times))
+        yield from ((one, None) for one in singly(row, lacking))
+    yield from ((None, one) for heap in same.values() for row in heap for one in singly(row, row.times))
 
 
-def _singly(row: Typed, times: int) -> list[Typed]:
+def singly(row: Typed, times: int) -> list[Typed]:
+    """Return so many of a row's ballots, each by itself unless they are very many."""
     return [_part(row, times)] if times > _MOST else [_part(row, 1) for _ in range(times)]
 
 

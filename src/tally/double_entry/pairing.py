@@ -22,11 +22,12 @@ class Pairing(Enum):
     HANDLED = auto()  # so too, after the stack was turned over or cut
     HEAPS = auto()  # what the ballots hold, and nothing else
     SOME_HEAPS = auto()  # so in the piles that were sorted out; the others by 票号 or row after row
+    UNFOLDED = auto()  # ballot after ballot, where one entry has equal neighbours in one row
 
     @property
     def has_heaps(self) -> bool:
-        """Whether the order of some pile says nothing."""
-        return self in (Pairing.HEAPS, Pairing.SOME_HEAPS)
+        """Whether the rows of some pile, and their 票号, are not the other entry's."""
+        return self in (Pairing.HEAPS, Pairing.SOME_HEAPS, Pairing.UNFOLDED)
 
 
 def apart(mine: Content, theirs: Content) -> int:

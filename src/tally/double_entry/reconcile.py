@@ -14,13 +14,16 @@ from itertools import chain, count
 from tally.ballots.ballot_columns import REMARK_HEADING
 from tally.domain.election import Contest
 from tally.domain.frozen import frozen
+from tally.domain.regex import regex
 from tally.double_entry.alignment import GAP, Pair
 from tally.double_entry.difference import Difference, Found
 from tally.double_entry.entry import Entry, Typed, compared_columns
 from tally.double_entry.handling import other_orders
-from tally.double_entry.heaps import Rows, by_heaps, marked, pile_by_pile
+from tally.double_entry.heaps import Rows, by_heaps, marked, pile_by_pile, singly
 from tally.double_entry.pairing import Pairing, apart, by_content, by_number, by_page, by_position
 from tally.double_entry.plan import IN_ORDER, Plan
+
+_A_PAGE = regex(r"[^；]+\.[A-Za-z]{3,4} 第\d+页")
 
 
 @frozen
@@ -57,6 +60,7 @@ def matched_ballots(contest: Contest, first: Entry, second: Entry) -> Matched:
         if not any(one.is_close for one in plans):
             handled = (replace(plain, pairs=pairs, by=Pairing.HANDLED) for pairs in _handled(a, b))
             plans += (one for one in (*handled, *_sorted_back(plain, price)) if one.is_close)
+        plans += _unfolded(plain)
         if not any(one.keeps_the_order for one in plans):
             plans += _as_heaps(plain)
         plans += _partly_as_heaps(plain)
@@ -89,6 +93,14 @@ def _partly_as_heaps(plain: Plan) -> Iterator[Plan]:
         yield replace(_of_heaps(plain, [*chain(*rows)]), by=Pairing.SOME_HEAPS)
 
 
+def _unfolded(plain: Plan) -> Iterator[Plan]:
+    """Yield the pairing ballot after ballot, where just one typist wrote 张数 for equal ballots that lay together."""
+    if sum(any(row.times > 1 for row in side) for side in (plain.a, plain.b)) == 1:
+        a, b = ([one for row in side for one in singly(row, row.times)] for side in (plain.a, plain.b))
+        if len(a) == len(b) and (plan := _of_heaps(plain, [*zip(a, b, strict=True)])).is_close:
+            yield replace(plan, by=Pairing.UNFOLDED)
+
+
 def _is_heaped(plan: Plan) -> bool:
     return any(row.times > 1 for row in (*plan.a, *plan.b))
 
@@ -113,5 +125,10 @@ def _handled(a: Sequence[Typed], b: Sequence[Typed]) -> Iterator[tuple[Pair, ...
 
 def _remarks(contest: Contest, pairs: Iterable[tuple[Typed | None, Typed | None]]) -> Iterator[Found]:
     for ballot, other in pairs:
-        if ballot is not None and other is not None and ballot.text(REMARK_HEADING) != other.text(REMARK_HEADING):
+        if ballot is not None and other is not None and _remark(ballot) != _remark(other):
             yield Found(Difference.CELL, contest, REMARK_HEADING, ballot, other)
+
+
+def _remark(ballot: Typed) -> str:
+    """Return a ballot's 备注, but for the page that a scan names there."""
+    return "" if _A_PAGE.fullmatch(text := ballot.text(REMARK_HEADING)) else text

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from functools import cached_property
 
+from tally.ballots.ballot_numbers import in_short
 from tally.ballots.other_team import are_other_teams
 from tally.counting.canvass import ranked_people
 from tally.counting.decide import decide
@@ -16,6 +17,7 @@ from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem
 from tally.domain.recorded import Record
+from tally.records.beside.each_mended import mixtures
 from tally.records.beside.other_results import other_people
 from tally.records.beside.parts import (
     recorded_piles,
@@ -68,6 +70,18 @@ class RecordedCount:
         counted = (file["path"] for file in self.record["inputs"] if file["role"] == "ballots")
         further = all(are_other_teams(shown, path) for path in counted)  # then it is hardly a version of ours
         return (replace(one, remedy=REMEDY) for one in said) if further else said
+
+    def elects_in_part(self, kept: Record, piles: Sequence[PileCount], shown: str) -> Iterator[Problem]:
+        """Warn where only some of the ballots in which another version differs would elect other people (T873)."""
+        mixed = mixtures(total_of(kept, piles), piles, lambda: self.counted.piles.get(kept["id"], ()), kept["seats"])
+        for numbers, figures in mixed:
+            for one in self.elects(kept, figures, shown):
+                found = say(
+                    "这一份的票号{numbers}与所计的不同；两份各改了几张的，关系到{names}是否当选",
+                    numbers=in_short(numbers),
+                    names=one.found.values["names"],
+                )
+                yield replace(one, found=found, remedy=say("对照这几张选票，改进所计的那一份；用不着的，移出选举目录"))
 
 
 def total_of(kept: Record, piles: Iterable[PileCount]) -> Count:

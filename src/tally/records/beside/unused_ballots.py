@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
-from itertools import chain
+from itertools import chain, islice
 from pathlib import Path
 
 from tally.ballots.ballot_columns import TO_VOID
@@ -276,7 +276,7 @@ class _Count(RecordedCount):
     def _of_contest(self, kept: Record, piles: Sequence[PileCount], shown: str) -> Iterator[Problem]:
         total = total_of(kept, piles)
         if is_whole(total, kept):
-            yield from self.elects(kept, total, shown)
+            yield from [*self.elects(kept, total, shown)] or islice(self.elects_in_part(kept, piles, shown), 1)
         elif total.ballots and not self.counted.refused:
             if all(is_among(pile, self.counted.piles[kept["id"]]) for pile in piles):
                 self.parts += ((shown, pile) for pile in piles)

@@ -38,6 +38,7 @@ from tally.records.questions.split_votes import split_votes
 from tally.records.questions.two_of_a_name import two_of_a_name
 from tally.records.questions.unlike_piles import too_few_approvals, unlike_piles
 from tally.records.questions.unsettled_figures import lines_again, unsettled_figures
+from tally.records.questions.voided_by_rulings import voided_by_rulings
 from tally.records.questions.withheld_approvals import (
     lone_abstentions,
     seats_unused,
@@ -64,7 +65,7 @@ def about_the_elected(canvass: Canvass, record: Mapping[str, Any], *, trial: boo
     )
     if trial:
         return [*problems, *short_on_trial(canvass), *nobodys, *other_order_on_trial(canvass)]
-    problems += nobodys
+    problems += (*nobodys, *voided_by_rulings(canvass, record))
     return [*problems, *short_of_people(canvass), *not_returned(canvass), *other_readings(canvass, record)]
 
 

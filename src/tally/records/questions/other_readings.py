@@ -16,6 +16,7 @@ from tally.counting.positions import sorted_by_a_program
 from tally.domain.election import Contest, Election
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Severity, info, warning
+from tally.records.printed.edited_ballots import edited_ballots
 from tally.records.printed.paper_index import said_before, statements
 from tally.records.printed.printed_order import last_order, orders_printed
 from tally.records.questions.at_stake import Votes, concerned, votes_of
@@ -72,14 +73,14 @@ def _by_votes(result: ContestResult) -> bool:
 def printed_as_listed(canvass: Canvass) -> Iterator[Message]:
     """Ask once whether ballots have the order of the list, or of an earlier printing, where the sheets have that of
     the settings and others would be elected. Whoever types by position does not see it, and no figure shows it."""
-    printed = said_before(canvass.election.folder / OUT)
+    printed = said_before(out := canvass.election.folder / OUT)
     for result in canvass.results:
         people = result.contest.candidates
         as_set = all(pile.columns and pile.lines == [*range(len(people))] for pile in result.piles)
         if not (result.count and as_set):
             continue
         votes = votes_of(result.count)
-        for order, whose in _other_printings(result.contest, printed):
+        for order, whose in (*edited_ballots(result.contest, out), *_other_printings(result.contest, printed)):
             meant = votes.copy()
             for at, who in enumerate(order):
                 meant[who] = votes[at]

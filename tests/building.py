@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import io
 from collections.abc import Iterable, Mapping, Sequence
-from datetime import date
+from datetime import UTC, date, datetime, timedelta
 from pathlib import Path
 from typing import Any
 
@@ -180,6 +180,7 @@ def a_folder(
 
 
 _WRITTEN: dict[str, bytes] = {}
+_BEGUN = datetime.now(UTC).replace(tzinfo=None)
 
 
 def a_workbook(path: Path, sheets: Mapping[str, Sequence[Sequence[object]]]) -> Path:
@@ -193,6 +194,7 @@ def a_workbook(path: Path, sheets: Mapping[str, Sequence[Sequence[object]]]) -> 
 
 def _workbook(sheets: Mapping[str, Sequence[Sequence[object]]]) -> bytes:
     workbook = Workbook()
+    workbook.properties.created = _BEGUN - timedelta(seconds=len(_WRITTEN))  # two of one second pass for copies
     workbook.remove(workbook.worksheets[0])
     for title, rows in sheets.items():
         sheet = workbook.create_sheet(title)

@@ -51,13 +51,13 @@ def heads(said: str) -> list[str]:
 @pytest.mark.parametrize(
     ("case", "head", "trace"),
     [
-        (Case("a column to the left", "files", "mixed", "divided", 0), "T876  二组.xlsx › 党委委员 › J2", "T880 一组"),
+        (Case("a column to the left", "files", "mixed", "divided", 0), "T876  二组.xlsx › 党委委员 › J2", "T880  一组"),
         (
             Case("a column left empty", "files", "sorted", "two rivals", 2),
             "T876  二组.xlsx › 党委委员 › H2",
-            "T883 二组",
+            "T883  二组",
         ),
-        (Case("signs reversed", "files", "mixed", "divided", 0), "T881  一组.xlsx › 党委委员", "T888 二组"),
+        (Case("signs reversed", "files", "mixed", "divided", 0), "T881  一组.xlsx › 党委委员", "T888  二组"),
         (Case("a circle dragged", "files", "mixed", "careless", 2, True), "T883  一组.xlsx › 党委委员 › H32", "T856 "),
     ],
 )
@@ -65,7 +65,7 @@ def test_the_traces_of_a_slip_stand_below_it(case: Case, head: str, trace: str, 
     files = written(tmp_path, case.form, piles(case))
     said = tally("count", *files, cwd=tmp_path).err
     assert heads(said) == [head]
-    assert re.search(f"\n    可能由此而来（{trace}.*\n    → .*这里没有错的，再查", said)
+    assert re.search(f"\n    可能由此而来，也请注意 {trace}.*\n    → .*这里没有错的，再查", said)
     assert len(heads(tally("count", *files, "--verbose", cwd=tmp_path).err)) == 2
 
 
@@ -73,7 +73,7 @@ def test_so_they_do_in_a_trial(tmp_path: Path) -> None:
     files = written(tmp_path, "files", piles(Case("a column to the left", "files", "mixed", "divided", 0)))
     (tmp_path / "election.toml").unlink()
     said = tally("count", *files, "--seats", SEATS, "--present", 60, cwd=tmp_path).err
-    assert ([head[:4] for head in heads(said)], "可能由此而来（T880" in said) == (["T876"], True)
+    assert ([head[:4] for head in heads(said)], "可能由此而来，也请注意 T880" in said) == (["T876"], True)
 
 
 def test_too_few_seats_are_no_trace_of_one_teams_slip(tmp_path: Path) -> None:

@@ -88,7 +88,7 @@ class Cause:
     def traces(self) -> tuple[Message, ...]:
         """Return a line for each warning that may come of this cause."""
         return tuple(
-            say("可能由此而来（{code} {place}）：{found}", code=one.code, place=one.place, found=one.found)
+            say("可能由此而来，也请注意 {code}  {place}：{found}", code=one.code, place=one.place, found=one.found)
             for problem in self.problems
             for one in problem.traces
         )

@@ -14,7 +14,7 @@ if TYPE_CHECKING:
 _ALIKE = 0.9  # how much the strokes of two pages agree when they are one sheet; of two sheets, two thirds of it
 _ALIKE_IN_FEW = 0.97  # one × is like another more often (docs/scanning.md)
 _FEWEST = 3  # marked boxes that must agree
-_MADE_UP = 5  # pages
+_MADE_UP = _FEWEST - 1  # pages: too few to bear each other out
 _AT_ONCE = 256  # pages
 Pair = tuple[int, int]
 

@@ -12,7 +12,7 @@ from tally.domain.ballot import Batch
 from tally.domain.count import Count
 from tally.domain.legend import Mark
 
-_FEW = 20  # ballots; versions that differ in more are not each other's corrections
+_FEW = 20  # ballots; versions that differ in more, or in a fifth of all, are not each other's corrections
 
 
 def mixtures(
@@ -23,7 +23,7 @@ def mixtures(
     other = _approvals(theirs, seats)
     own = _approvals(ours(), seats) if other else {}  # which reads them again
     changes = {number: own[number] - one for number, one in other.items() if (own.get(number, one) != one).any()}
-    for at in range(len(total.candidates)) if 1 < len(changes) <= _FEW else ():
+    for at in range(len(total.candidates)) if 1 < len(changes) <= min(_FEW, len(own) // 5) else ():
         if taken := [change for change in changes.values() if change[at] > 0]:
             both = zip(total.candidates, np.sum(taken, axis=0).tolist(), strict=True)
             figures = tuple(replace(who, approve=who.approve + more) for who, more in both)

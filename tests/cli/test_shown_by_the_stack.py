@@ -9,10 +9,11 @@ from pathlib import Path
 import numpy as np
 import openpyxl
 import pytest
+from openpyxl.styles import Font
 from PIL import Image, ImageDraw, ImageOps
 
 from building import NAMES, a_folder, edit_settings
-from drawn_ballots import MM, Blank, Voter, blank_ballots, fill_in
+from drawn_ballots import MM, Blank, Voter, blank_ballots, fill_in, seal
 from hands import hands
 from running import Run, tally
 from tally.folder.election import read_election
@@ -128,3 +129,28 @@ def test_a_name_with_the_strokes_of_all_others_is_no_other_name(tmp_path: Path) 
         one = read_page(PageAt(path, 1, path.name), [blank.form])
         read.append(replace(one, coded=None, names=(0.9, 0.2 if number in (2, 5) else 0.9, 0.9, 0.9)))
     assert [at for at, page in enumerate(_with_one_list(read)) if page.code] == [5]
+
+
+def test_writing_across_the_printed_sentences_is_shown(tmp_path: Path) -> None:
+    blank, pages = filled(tmp_path)
+    end = max(cell.bottom for cell in blank.form.cells)
+    for at, page in enumerate(pages):
+        seal(page, np.random.default_rng(at))
+    for stroke in CROSS:
+        line = (np.array(stroke) * 8 + (40, end + 22)) * MM + blank.origin
+        ImageDraw.Draw(pages[4]).line([*map(tuple, line)], (40,) * 3, width=6)
+    scanned(tmp_path, pages)
+    asked = [*openpyxl.load_workbook(tmp_path / "scan" / "ballots.xlsx")["裁定"].values][1:]
+    assert [row[1:3] for row in asked] == [(5, "整票")]
+
+
+def test_notes_in_the_list_of_pages_are_said(tmp_path: Path) -> None:
+    scanned(tmp_path, filled(tmp_path)[1])
+    assert "T885" not in tally("count", "scan/ballots.xlsx", cwd=tmp_path).err
+    book = openpyxl.load_workbook(path := tmp_path / "scan" / "ballots.xlsx")
+    pages = book["页"]
+    pages["F2"], pages["J1"], pages["J4"], pages["J8"] = "票上写着作废", "复核", "无效", "已核"
+    pages["A6"].font = Font(strike=True)
+    book.save(path)
+    said = tally("count", "scan/ballots.xlsx", cwd=tmp_path).err
+    assert "票号1、3、5的一行另有记号或文字，计票时没有照它改：“票上写着作废”、“无效”、划了线" in said

@@ -1,7 +1,8 @@
 """Ink outside the boxes (格外的笔迹): a name crossed out, a signature, 作废 across the sheet.
 
 What it means only people can say. It is sought in the cells of the tables and on the bare paper below the last words;
-not among the printed sentences, which programs break differently, nor under the committee's round seal.
+among the printed sentences, which programs break differently, only where it runs across several lines; never under
+the committee's round seal.
 """
 
 from __future__ import annotations
@@ -37,6 +38,8 @@ _SIGN, _NAME = 3.7, 8.0  # how far a sign, and a name written in, may run over i
 _CODE, _ONE_MORE_LINE = 30.0, 12.0  # where a QR code may stand, from the right; where a sentence may still end
 _STROKE, _WRITING = 2.0, 6.0  # the least that is no speck: on a name, whose print hides much of it, and elsewhere
 _SEALS = range(17, 25)  # radii
+_SEAL = 2 * _SEALS[-1]  # looked at beyond the place: a seal is known by its whole circle
+_LINES = 18.0  # higher than two lines of print
 _NEAR, _SOMEWHERE = 1.5, 40.0  # between strays of two sheets that are alike: on a name, and elsewhere
 _ROUND = 0.8  # of a circle, how much is inked where a seal stands; among printed lines half
 _CODED = 0.11  # of the place where a QR code may stand: no pen inks so much
@@ -72,7 +75,9 @@ def bare_of(page: Image, laid: Registration, words: float) -> Bare:
 def strays_on(page: Image, laid: Registration, sheet: FlatSheet) -> tuple[Stray, ...]:
     """Return the ink of a ballot that is neither printed nor in a box."""
     bare = laid.form.bare
-    return () if bare is None else (*_in_tables(sheet, laid.form, bare), *_below(page, laid, bare))
+    if bare is None:
+        return ()
+    return *_in_tables(sheet, laid.form, bare), *_across_words(page, laid, bare), *_below(page, laid, bare)
 
 
 def name_cells(sheet: FlatSheet, form: BallotForm) -> dict[str, Array]:
@@ -124,21 +129,37 @@ def _in_tables(sheet: FlatSheet, form: BallotForm, bare: Bare) -> list[Stray]:
     return [*strays(without_folds(sheet.ink, printed_lines(sheet, form), _FOLD))] if any(strays(sheet.ink)) else []
 
 
-def _below(page: Image, laid: Registration, bare: Bare) -> Iterator[Stray]:
-    import numpy as np
+def _across_words(page: Image, laid: Registration, bare: Bare) -> list[Stray]:
+    """Return what ties several of the printed lines together."""
+    ink, corner = _under_the_tables(page, laid, -_SEAL, bare.first + _SEAL)
+    words = slice((_SEAL + 2) * _COARSE, -_SEAL * _COARSE)
 
+    def tall(inked: Array) -> list[Stray]:
+        pieces = _pieces(inked[words], _COARSE, (corner[0], corner[1] + _SEAL + 2))
+        return [Stray(WHOLE, edges) for edges in pieces if _size(edges)[1] > _LINES and _size(edges)[0] > _WRITING]
+
+    return tall(ink > _DARK) and tall((ink > _DARK) & ~_sealed(ink > _INK))
+
+
+def _below(page: Image, laid: Registration, bare: Bare) -> Iterator[Stray]:
     if bare.last - bare.first < _WRITING:
         return
-    right, end = max(cell.right for cell in laid.form.cells), max(cell.bottom for cell in laid.form.cells)
-    higher = 2 * _SEALS[-1]  # a seal is known by its whole circle
-    corner = (0.0, end + bare.first - higher)
-    size = (round(right * _COARSE), round((higher + bare.last - bare.first) * _COARSE))
-    ink = ink_of(page, laid.to_page, corner, size, _COARSE)[0]
-    inked = without_folds(ink, (np.zeros(size[0], bool), np.zeros(size[1], bool)), _FOLD) > _INK
-    if inked[higher * _COARSE :].any():
+    ink, corner = _under_the_tables(page, laid, bare.first - _SEAL, bare.last)
+    inked = ink > _INK
+    if inked[_SEAL * _COARSE :].any():
         inked &= ~_sealed(inked)
-        inked[: higher * _COARSE] = False
+        inked[: _SEAL * _COARSE] = False
         yield from (Stray(WHOLE, edges) for edges in _strokes(inked, _COARSE, corner) if _is_writing(edges))
+
+
+def _under_the_tables(page: Image, laid: Registration, top: float, bottom: float) -> tuple[Array, tuple[float, float]]:
+    """Return the ink, without folds, between so many millimetres below the tables; and the corner of its picture."""
+    import numpy as np
+
+    right, end = max(cell.right for cell in laid.form.cells), max(cell.bottom for cell in laid.form.cells)
+    corner, size = (0.0, end + top), (round(right * _COARSE), round((bottom - top) * _COARSE))
+    ink = ink_of(page, laid.to_page, corner, size, _COARSE)[0]
+    return without_folds(ink, (np.zeros(size[0], bool), np.zeros(size[1], bool)), _FOLD), corner
 
 
 def _area(cell: FormCell, more: float) -> tuple[slice, slice]:

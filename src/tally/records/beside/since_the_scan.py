@@ -9,19 +9,22 @@ from pathlib import PurePath
 
 from tally.ballots.ballot_columns import NUMBER_HEADING
 from tally.ballots.ballot_numbers import in_short
+from tally.ballots.unfollowed.harmless import is_commonplace
 from tally.ballots.which_sheets import AGREEMENT, SCANNED_PAGES
-from tally.counting.twice.scanned_twice import OFFICE
+from tally.counting.twice.scanned_twice import DIGEST, FILE, OFFICE, PAGE, SAME_STROKES
 from tally.domain.election import Contest, Election
 from tally.domain.legend import Legend, read_mark
-from tally.domain.message import say
-from tally.domain.problem import Problem, Problems, place, warning
+from tally.domain.message import Message, say
+from tally.domain.problem import SHOWN, Problem, Problems, place, warning
 from tally.domain.recorded import Record
+from tally.domain.text_width import quoted
 from tally.sheets.parquet import COLUMNAR
-from tally.sheets.table import Table
+from tally.sheets.table import Flaw, Table
 from tally.sheets.workbook import Workbook, open_workbook
 
 FOUND = "情况"  # the heading in the sheet 页 under which stands what was read
 _READ_AS, _EMPTY, _UNCLEAR = "读作 ", "－", "?"
+_OF_THE_SCAN = (FILE, PAGE, OFFICE, NUMBER_HEADING, FOUND, SAME_STROKES, DIGEST)
 _SHEETS = 8  # that are looked at
 
 
@@ -35,13 +38,15 @@ def as_read(signs: Mapping[str, str]) -> str:
 
 
 def since_the_scan(election: Election, record: Record) -> Iterator[Problem]:
-    """Warn of plain signs that were overwritten, and of ballots that no page gave and nobody typed twice (T834)."""
+    """Warn of plain signs that were overwritten, and of ballots that no page gave and nobody typed twice (T834); and of
+    notes in the list of pages (T885)."""
     files = [file for file in record["inputs"] if file["role"] == "ballots"]
     typed = {file["path"]: sum(one.get("ballots", 0) for one in files if one["path"] == file["path"]) for file in files}
     for name in (name for name in typed if PurePath(name).suffix.lower() not in COLUMNAR):
         with suppress(Problems, OSError):
             ballots, typed[name] = typed[name], 0  # where a place has kept its workbook, nothing is known
             book = open_workbook(election.folder / name, name)
+            yield from _noted_beside_pages(book.table(SCANNED_PAGES)) if SCANNED_PAGES in book.sheet_names else ()
             for contest in election.contests if SCANNED_PAGES in book.sheet_names else ():
                 where, rows = _scanned_rows(book, contest, election.method.legend)
                 ballots -= len(rows)
@@ -54,6 +59,28 @@ def since_the_scan(election: Election, record: Record) -> Iterator[Problem]:
     for name in [name for name, ballots in typed.items() if ballots][:1]:
         found = say("有{count}张票不是扫描读出的，只录入了一遍；文书上仍写“机器识别”", count=sum(typed.values()))
         yield warning("T834", name, found, say("宣布以前，请另一人对照原票核一遍这几张"))
+
+
+def _noted_beside_pages(pages: Table) -> Iterator[Problem]:
+    """Warn of what people wrote or struck out in the row of a ballot's page: the count does not look there."""
+    head = next((at for at, row in enumerate(pages.rows) if NUMBER_HEADING in row), len(pages.rows))
+    headings = pages.rows[head] if pages.rows[head:] else ()
+    struck = {row for (row, _), flaw in pages.untrusted.items() if flaw in (Flaw.STRUCK, Flaw.CROSSED)}
+    comments = {row: text for (row, _), text in pages.comments.items()}
+    notes: dict[str, str | Message] = {}
+    for at, row in enumerate(pages.rows[head + 1 :], head + 1):
+        own = (text for heading, text in zip_longest(headings, row, fillvalue="") if heading not in _OF_THE_SCAN)
+        words = " ".join(filter(None, map(str.strip, (*own, comments.get(at, "")))))
+        if (number := pages.text(at, headings.index(NUMBER_HEADING))) and (at in struck or not is_commonplace(words)):
+            notes[number] = say("划了线") if at in struck else f"“{quoted(words)}”"
+    if notes:
+        found = say(
+            "票号{numbers}的一行另有记号或文字，计票时没有照它改：{notes}",
+            numbers=in_short([*notes]),
+            notes=(*dict.fromkeys(notes.values()),)[:SHOWN],
+        )
+        remedy = say("关系到票怎样算的，在选票那张工作表里改符号或填“整票无效”；只是记一笔的，不用改")
+        yield warning("T885", place(pages.file, pages.sheet), found, remedy)
 
 
 def _scanned_rows(book: Workbook, contest: Contest, legend: Legend) -> tuple[str, dict[str, bool]]:

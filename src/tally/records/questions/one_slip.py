@@ -16,6 +16,7 @@ from tally.records.questions.withheld_approvals import LOOK_AGAIN
 from tally.sheets.table import addressed
 
 _LEADING = ("T876", "T881", "T883", "T880")  # from what says most of a slip to what says least
+_OF_COLUMNS = "抽几张票对照表头和这几列"
 # Other remedies name other causes: a setting, a ruling, a file.
 _LOOK_AT_THE_BALLOTS = ("对照这几张选票", "抽几张票对照", LOOK_AGAIN.template, "对照签了字的计票单")
 
@@ -50,11 +51,19 @@ def under_their_slips(canvass: Canvass, problems: Iterable[Problem]) -> list[Pro
         leads = [one for one in own if one.code in _LEADING]
         if not leads:
             continue
-        lead = min(leads, key=lambda one: (not addressed(one.place), _LEADING.index(one.code)))
+        lead = min(leads, key=_rank)
         traces = [one for one in own if one is not lead and not _is_a_slip_too(one, lead, result)]
         traces += _overvotes_in(lead, result, said)
         said = [replace(one, traces=tuple(traces)) if one is lead else one for one in said if one not in traces]
     return said
+
+
+def _rank(problem: Problem) -> tuple[bool, bool, int]:
+    """Put first what names cells, but for a run in one column: columns that changed places leave one too."""
+    cell = addressed(problem.place)
+    a_run = problem.code == "T883" and cell is not None and cell[1] is not None
+    of_columns = problem.remedy.template.startswith(_OF_COLUMNS)
+    return not (cell or of_columns), a_run, _LEADING.index(problem.code)
 
 
 def _is_a_trace(problem: Problem) -> bool:

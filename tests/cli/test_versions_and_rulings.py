@@ -78,6 +78,8 @@ def test_a_ballot_edited_where_it_was_written(one: str, other: str, asked: bool,
         for name, content in parts.items():
             edited.writestr(name, content)
     assert (f"丁四（改过的 {paper.name}）" in tally("count", "ballots.xlsx", cwd=tmp_path).out) == asked
+    paper.rename(tmp_path / "党委委员选票.docx")
+    assert ("丁四（党委委员选票.docx 里的次序）" in tally("count", "ballots.xlsx", cwd=tmp_path).out) == asked
 
 
 @pytest.mark.parametrize("files", [("ballots.xlsx", "乙.csv"), ("乙.csv", "ballots.xlsx")])

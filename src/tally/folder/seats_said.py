@@ -19,6 +19,7 @@ _TOTAL = regex(
     rf"(?:[合共总]计|共有?|(?<![记长席])候选人)[:：\s]*{_NUMBER}[名人]"
     rf"|(?<=[单人选])[(（]{_NUMBER}[名人][)）]"
 )
+_IN_FULL = {"党委委员": "(?<=[届镇乡])委员会委员", "纪委委员": "纪律检查委员会委员"}  # as a method calls them
 _OF_SEATS = regex("应选(名额|人数)?|(委员)?职数|选举方式")  # headings
 _BARE_TOTAL = regex(r"^[合共总]计[:：]?\d{1,6}$")
 _BY_SEX = regex(rf"男性?{_NUMBER}[名人][，,、\s]*女性?{_NUMBER}[名人]")
@@ -58,8 +59,12 @@ def for_office(texts: Iterable[str], office: str) -> Iterator[tuple[str, int]]:
     [('党委委员候选人9名，应选7名', 7), ('应选党委委员六名', 6)]
     >>> [*for_office(["党委设委员8名，纪委设委员5名", "党委委员名额由7名调整为9名", "上届党委设委员5名"], "党委委员")]
     [('党委设委员8名', 8), ('党委委员名额由7名调整为9名', 9)]
+    >>> method = ["第五届委员会委员应选8名，纪律检查委员会委员应选5名，代表资格审查委员会委员应选3名"]
+    >>> [seats for office in ("党委委员", "纪委委员") for _, seats in for_office(method, office)]
+    [8, 5]
     """
-    named, between = re.escape(office), r"(?:，?(?:候选人|差额)\w{1,3}[名人]){0,2}"
+    named = f"(?:{re.escape(office)}|{_IN_FULL[office]})" if office in _IN_FULL else re.escape(office)
+    between = r"(?:，?(?:候选人|差额)\w{1,3}[名人]){0,2}"
     body = office.removesuffix("委员")
     changed = r"(?:由\w{1,3}[名人])?(?:调整|改|增加?|减少?)?[至到]?"
     before = (
@@ -67,7 +72,8 @@ def for_office(texts: Iterable[str], office: str) -> Iterator[tuple[str, int]]:
         rf"|{named}(?:名额|职数){changed}|{re.escape(body)}(?:设委员|由(?=\w{{1,3}}名委员组成))"
     )
     words = rf"(?<![上本]届)(?:{before})为?{_NUMBER}[名人]"
-    return ((said[0], _number(said[1])) for text in texts if body in text for said in re.finditer(words, text))
+    own = (text for text in texts if body in text or "委员会委员" in text)
+    return ((said[0], _number(said[1])) for text in own for said in re.finditer(words, text))
 
 
 def out_of(texts: Iterable[str], candidates: int) -> Iterator[tuple[str, int]]:

@@ -23,21 +23,29 @@ form.addEventListener("paste", (event) => {
   const [first, column] = [event.target.closest("tr").rowIndex, event.target.closest("td").cellIndex];
   const own = rows[0].some((cell) => headings.includes(bare(cell))) ? rows.shift().map(bare) : null;
   const columns = own?.map((cell, at) => (own.indexOf(cell) === at ? headings.indexOf(cell) : -1));
+  const numbered = !own && !column && rows.every((cells) => cells.length > 1 && /^\d*$/.test(cells[0].trim()));
   const left = [];
   rows.forEach((cells, at) => {
     const line = sheet.rows[first + at] ?? added(sheet);
-    cells.forEach((text, cell) => {
+    cells.slice(numbered ? 1 : 0).forEach((text, cell) => {
       const field = line.cells[columns ? columns[cell] : column + cell]?.firstElementChild;
       if (field) field.value = text.trim();
       else if (text.trim() && own?.[cell] !== "序号") (left[cell] ??= new Set()).add(text.trim());
     });
   });
+  const whole = first === 1 && (columns ? columns.includes(0) : !column); // a new list in the place of the old
+  const below = [...sheet.rows].slice(first + rows.length).map((line) => line.cells[0].firstElementChild.value.trim());
   const notice = sheet.previousElementSibling;
-  notice.querySelector("span").textContent = left.flatMap((texts, at) => `${own?.[at] ?? ""}“${[...texts].join("、")}”`).join("；");
-  notice.hidden = !left.length;
-  notice.scrollIntoView({ block: "nearest" });
+  tell(notice, left.flatMap((texts, at) => `${own?.[at] ?? ""}“${[...texts].join("、")}”`).join("；"));
+  tell(notice.previousElementSibling, whole ? below.filter(Boolean).join("、") : "");
   keep();
 });
+
+function tell(notice, what) {
+  notice.querySelector("span").textContent = what;
+  notice.hidden = !what;
+  notice.scrollIntoView({ block: "nearest" });
+}
 
 // A cell with a line break in it comes in quotation marks.
 function block(text) {

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from itertools import product
 from pathlib import Path
 from typing import Any
 from urllib.parse import urljoin
@@ -18,7 +19,7 @@ from running import tally
 from tally.desk.announcement import announce, last_record
 from tally.desk.ballots_file import write_ballots
 from tally.desk.day import steps
-from tally.desk.desk import FIRST, SECOND, Desk
+from tally.desk.desk import FIRST, SECOND, SETTLED, Desk
 from tally.desk.entries import Renumbering
 from tally.desk.people_form import write_people
 from tally.desk.rulings_file import add_ruling
@@ -76,6 +77,36 @@ def test_the_second_typist_takes_the_pile_from_its_other_end(tmp_path: Path, sta
     again = Desk(desk.folder)
     assert again.differing(again.election().contests[0]) == [9]
     assert "倒着录" in tally("journal", "--verbose", cwd=desk.folder).out
+
+
+@pytest.mark.parametrize("slip", ["passed over", "typed twice"])
+def test_a_pile_from_its_other_end_with_other_slips(slip: str, tmp_path: Path, start: Start, page: Any) -> None:
+    pile = ["".join(signs) for signs in product("○×_", repeat=4)][1:61:2]
+    theirs = pile[::-1]
+    theirs[3:5], theirs[20:22] = theirs[4:2:-1], theirs[21:19:-1]
+    theirs[11:12] = [] if slip == "passed over" else theirs[11:12] * 2
+    desk = a_town(tmp_path, *pile)
+    type_in(desk, *theirs, typist=SECOND)
+    page.goto(start(desk.folder).addresses["desk"])
+    assert "错开了一张" in press(page, "compare", "把录入员乙的次序倒过来")
+    again = Desk(desk.folder)
+    assert not {*range(1, 9)} & {*again.differing(again.election().contests[0])}
+
+
+@pytest.mark.parametrize(("looked_up", "asked"), [("○○×○", True), ("○○○×", False)])
+def test_papers_looked_up_in_a_pile_that_was_cut(looked_up: str, asked: bool, tmp_path: Path) -> None:
+    pile = [*["○○○×"] * 5, *["○○×○"] * 4, "○○○×"]
+    desk = a_town(tmp_path, *pile)
+    type_in(desk, *pile[2:], *pile[:2], typist=SECOND)
+    election = desk.election()
+    contest = election.contests[0]
+    assert desk.differing(contest) == [4, 5, 8, 9]
+    for number in (4, 5, 8, 9):
+        paper = TypedBallot(number, (*looked_up,))
+        desk.log(contest, SETTLED).add(Form.of(contest), paper, f"{number}", settles=desk.typed_lines(contest, number))
+    write_ballots(desk, election)
+    done = tally("count", "ballots.xlsx", cwd=desk.folder)
+    assert ("两份录入本来选出同样的人，核对第4—5、8—9张以后却变了" in done.err) is asked, done.err
 
 
 @pytest.mark.parametrize(("theirs", "asked"), [(["○○×○"] * 3, True), (["○○×○"], False)])

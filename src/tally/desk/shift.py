@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Hashable, Mapping
 from itertools import islice
+from operator import ne
 from typing import TypeVar
 
 from tally.domain.frozen import frozen
@@ -19,6 +20,7 @@ T = TypeVar("T", bound=Hashable)
 # end has to explain three, since nothing after it tells.
 DIFFERS, ONE_MORE, AHEAD_AT_END = 10, 9, 20
 TELLING = 4  # differences that reading backwards must do away with, beyond one for each that it leaves
+_PASSED_OVER = 2  # ballots by which two finished entries may differ in length
 WIDEST = 8  # ballots that one entry may be ahead of the other
 
 
@@ -75,16 +77,23 @@ def first_shift(first: Mapping[int, Hashable], second: Mapping[int, Hashable]) -
 
 def is_turned_over(first: Mapping[int, Hashable], second: Mapping[int, Hashable]) -> bool:
     """Whether one typist took the pile from its other end, as it lies when each paper was laid on the one before:
-    both have all its numbers, and read backwards most of their differences go.
+    both are through with it, but for a ballot or two, and read backwards most of their differences go.
 
-    >>> [is_turned_over(dict(enumerate("abcdefgh", 1)), dict(enumerate(two, 1))) for two in ("hgfXdcba", "bcdefghi")]
-    [True, False]
+    >>> pile = dict(enumerate("abcdefgh", 1))
+    >>> [is_turned_over(pile, dict(enumerate(two, 1))) for two in ("hgfXdcba", "hgfdcba", "bcdefghi", "hgfed")]
+    [True, True, False, False]
     """
-    if not first.keys() == second.keys() == {*range(1, len(first) + 1)}:
+    if abs(len(first) - len(second)) > _PASSED_OVER or max(second, default=0) != len(second):
         return False
-    forwards = sum(first[at] != second[at] for at in first)
-    backwards = sum(first[at] != second[len(first) + 1 - at] for at in first)
-    return forwards >= 2 * backwards + TELLING
+    from rapidfuzz.distance import Levenshtein
+
+    kinds: dict[Hashable, int] = {}
+    mine, theirs = ([kinds.setdefault(entry[at], len(kinds)) for at in sorted(entry)] for entry in (first, second))
+    forwards, backwards = (Levenshtein.distance(mine, order) for order in (theirs, theirs[::-1]))
+    # Among many equal ballots leaving some out explains much: number by number tells more where none was.
+    by_number = [sum(map(ne, mine, order)) for order in (theirs, theirs[::-1])]
+    in_step = first.keys() == second.keys() and by_number[0] >= 2 * by_number[1] + TELLING
+    return in_step or forwards >= 2 * backwards + TELLING
 
 
 def stories(longer: Mapping[int, T], shorter: Mapping[int, T], number: int) -> tuple[dict[int, T], dict[int, T]]:

@@ -4,14 +4,17 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterator, Mapping
+from dataclasses import replace
 from operator import eq
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 from tally.desk.desk import FIRST, SECOND, SETTLED
-from tally.desk.typed import Form
+from tally.desk.typed import Form, TypedBallot, rows
 from tally.domain.message import Message, say
 from tally.domain.problem import place
+from tally.double_entry.elected_by import Person, elected_by
+from tally.double_entry.settlement import agreed_ballots
 from tally.records.atomic import refuse_sealed, write_atomically
 from tally.records.printed.paper_index import said_before
 from tally.records.printed.printed_order import last_order
@@ -34,6 +37,7 @@ def typing_doubts(desk: Desk) -> list[TypingDoubt]:
 
 def _of_contest(desk: Desk, contest: Contest) -> Iterator[TypingDoubt]:
     yield TypingDoubt("T613", contest.office, (*_overturned(desk, contest),))
+    yield TypingDoubt("T613", contest.office, _against_both(desk, contest), SETTLED)
     yield TypingDoubt(
         "T322", contest.office, () if desk.is_double(contest) else _by_two(desk.typed(contest, FIRST)), FIRST
     )
@@ -76,6 +80,24 @@ def _overturned(desk: Desk, contest: Contest) -> Iterator[int]:
         one_stands = isinstance(then, list) and any(map(eq, then[2:], desk.typed_lines(contest, number)[2:]))
         if one_stands and first.agrees(second, number) and not first.agrees(third, number):
             yield number
+
+
+def _against_both(desk: Desk, contest: Contest) -> tuple[int, ...]:
+    """Return the settled ballots where both typists elect the same people and the settlement others: with a pile in
+    another order, the papers that were looked up are not those of the numbers."""
+    election, form = desk.election(), Form.of(contest)
+    first, second = (desk.typed(contest, typist).marks(form) for typist in (FIRST, SECOND))
+    standing = desk.marks(contest, FIRST)
+    if first == standing or second == standing or first.keys() != second.keys():
+        return ()
+
+    def elected(entry: Mapping[int, TypedBallot]) -> set[Person] | None:
+        table = rows([replace(entry[number], number=number) for number in sorted(entry)], form)
+        read = agreed_ballots(contest, [*map(tuple, table)], election, [])
+        return elected_by(election, contest, [read.batch]) if read and read.batch else None
+
+    settled = (number for number in sorted(first) if first[number] != second[number])
+    return (*settled,) if elected(first) == elected(second) not in (None, elected(standing)) else ()
 
 
 def disputed(folder: Path, entries: Entries) -> TypingDoubt:

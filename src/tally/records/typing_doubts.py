@@ -17,8 +17,9 @@ class TypingDoubt:
     """Some ballots by 票号, where they were typed, and which doubt it is by its `code`.
 
     T219 typed on a screen with another order than the ballot's; T869 typed while an empty space meant something else;
-    T613 changed after it was settled from the paper; T852 typed on two computers; T840 a line changed by hand;
-    T322 typed on two pages at once, and by nobody a second time.
+    T613 changed after it was settled from the paper, or (with a `typist`) settled so that others are elected than by
+    either entry; T852 typed on two computers; T840 a line changed by hand; T322 typed on two pages at once,
+    and by nobody a second time.
     """
 
     code: str
@@ -58,6 +59,13 @@ class TypingDoubt:
             case "T869":
                 found = say("录第{numbers}张以后画法改过：没有画的格，仍照原来的意思计", numbers=numbers)
                 return warning("T869", self.place, found, say("对照这几张选票，有空格的重录"))
+            case "T613" if self.typist:
+                found = say("两份录入本来选出同样的人，核对第{numbers}张以后却变了", numbers=numbers)
+                remedy = say(
+                    "票堆的次序变过的，照票号拿出的就不是那一张，有的票算了两遍：把 entry 文件夹移出选举目录，"
+                    "先在票上编号，再录；票上有编号、核对时没有按错的，不用改"
+                )
+                return warning("T613", self.place, found, remedy)
             case "T613":
                 found = say("第{number}张核对以后又有人改过，所计的与核对时录的不同", number=numbers)
                 return warning("T613", self.place, found, say("对照这几张选票；录错的改正，没有错的不用改"))

@@ -11,6 +11,7 @@ from tally.domain.legend import fold
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
+from tally.domain.remedies import CHECK_THESE_BALLOTS
 from tally.sheets.annotations import NO_MORE, is_total
 from tally.sheets.grid import Flags, Grid
 
@@ -27,7 +28,7 @@ def bare_labels(
         text = fold("".join(grid.row_texts(row)))
         if _OF_A_HEAP.fullmatch(text) and np.count_nonzero(grid.codes[:, row + 1]) > 2:
             found = say("选票中间写着“{text}”；它下面的各行已照录入的符号计入", text=text)
-            return [warning("T885", grid.place(row), found, say("对照这几张选票；录错的改正，没有错的不用改"))]
+            return [warning("T885", grid.place(row), found, CHECK_THESE_BALLOTS)]
     blank, in_signs = list[int](), any(len(grid.text(int(row), at)) == 1 for row in rows[:1] for at in marks)
     for row in rows[dropped].tolist():
         label = fold(grid.text(row, number))

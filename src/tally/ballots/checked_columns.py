@@ -16,6 +16,7 @@ from tally.domain.legend import Mark, fold
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, error, warning
 from tally.domain.regex import regex
+from tally.domain.remedies import CHECK_THESE_BALLOTS
 from tally.names.titles import is_likely_name
 from tally.sheets.grid import Codes, Flags, Grid, Rows
 
@@ -54,7 +55,7 @@ def against_checks(grid: Grid, headings: Headings, rows: Rows, pile: Pile) -> It
         # Whoever works it out from the marks knows nothing of a torn ballot.
         for row in rows[sound & (pile.void if asks in VALID | VOID else pile.overvoted)][:1].tolist():
             found = say("这里写着有效，这张票却按无效计（超选，或写了整票无效）")
-            yield warning("T885", grid.place(row, column), found, say("对照这几张选票；录错的改正，没有错的不用改"))
+            yield warning("T885", grid.place(row, column), found, CHECK_THESE_BALLOTS)
         said = [(row, grid.text(row, column).strip()[:20]) for row in rows[wrong].tolist()]
         yield from each(said, partial(_not_ticked, grid, column, heading, remedy))
 
@@ -77,7 +78,7 @@ def left_unticked(grid: Grid, column: int, heading: str, rows: list[int], ballot
         found = say(
             "“{heading}”一列别的行都填了，有{count}行空着：{cells}", heading=heading, count=len(rows), cells=cells
         )
-        yield warning("T885", grid.place(), found, say("对照这几张选票；录错的改正，没有错的不用改"))
+        yield warning("T885", grid.place(), found, CHECK_THESE_BALLOTS)
 
 
 def _not_ticked(grid: Grid, column: int, heading: str, remedy: Message, cell: tuple[int, str]) -> Problem:

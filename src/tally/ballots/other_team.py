@@ -14,6 +14,7 @@ from tally.domain.ballot import Batch
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
+from tally.domain.remedies import LOOK_FOR_THE_MISSING
 from tally.sheets.grid import Grid
 
 WITHIN = 10  # rows in which titles stand, and the first 组别
@@ -90,7 +91,7 @@ def short_of_its_name(grid: Grid, piles: Sequence[Batch]) -> Iterator[Problem]:
     sizes = (re.search(_A_SIZE, name) for name in names) if len(piles) == 1 else ()
     for size in [one for one in sizes if one and 0 < _NEAR * (int(one[1]) - piles[0].ballots) <= int(one[1])][:1]:
         found = say("名称里写着“{text}”，录入的是{count}张", text=size[0], count=piles[0].ballots)
-        yield warning("T857", grid.place(), found, say("对照选票查找漏录的票，核对实到人数和收回张数"))
+        yield warning("T857", grid.place(), found, LOOK_FOR_THE_MISSING)
         return
     named = (re.search(_STRETCH, name) for name in names)
     for said in [*filter(None, named)][:1]:
@@ -99,7 +100,7 @@ def short_of_its_name(grid: Grid, piles: Sequence[Batch]) -> Iterator[Problem]:
             numbers = [int(text) for text in pile.numbers or () if text.isdecimal() and len(text) < 10]
             if numbers and min(numbers) == first and max(numbers) < last and pile.ballots <= last - first:
                 found = say("名称是“{text}”，票号却只录到{number}", text=said[0], number=max(numbers))
-                yield warning("T857", grid.place(), found, say("对照选票查找漏录的票，核对实到人数和收回张数"))
+                yield warning("T857", grid.place(), found, LOOK_FOR_THE_MISSING)
                 return
 
 

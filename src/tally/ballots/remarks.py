@@ -28,6 +28,7 @@ from tally.domain.legend import Mark, fold
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, warning
 from tally.domain.regex import regex
+from tally.domain.remedies import CHECK_THESE_BALLOTS
 from tally.names.titles import is_likely_name
 from tally.sheets.annotations import is_total
 from tally.sheets.grid import Grid
@@ -266,7 +267,7 @@ def _void_list(grid: Grid, piles: Sequence[Pile]) -> list[Problem]:
     if not numbers or counted or void_already(" ".join(numbers), piles):
         return []
     found = say("这里写着“{note}”，计票时没有照它改", note=" ".join([title, *numbers])[:50])
-    return [warning("T885", grid.place(), found, say("对照这几张选票；录错的改正，没有错的不用改"))]
+    return [warning("T885", grid.place(), found, CHECK_THESE_BALLOTS)]
 
 
 @lru_cache(maxsize=4096)

@@ -12,6 +12,7 @@ from tally.domain.election import Method
 from tally.domain.legend import FAMILIES, Mark, fold, read_mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
+from tally.domain.remedies import CHECK_THESE_BALLOTS
 from tally.sheets.grid import Grid, Rows
 
 _ASTRAY = 6  # spaces: about the width of a column of marks
@@ -50,8 +51,7 @@ def seen_otherwise(
     doubled = cells([code for code in used if _is_doubled(grid.texts[code])])
     slipped = [(row, column) for row, column in doubled if _ends_early(grid, row, columns, last)]
     two = say("这一格有两个符号，这张票的最后一格却空着：可能少按了一次 Tab，后面的符号都错了一列")
-    again = say("对照这几张选票；录错的改正，没有错的不用改")
-    return problems + each(slipped, lambda cell: warning("T883", grid.place(*cell), two, again))
+    return problems + each(slipped, lambda cell: warning("T883", grid.place(*cell), two, CHECK_THESE_BALLOTS))
 
 
 def _approves(text: str, method: Method) -> bool:

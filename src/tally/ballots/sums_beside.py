@@ -24,6 +24,7 @@ from tally.domain.legend import Mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, Severity, warning
 from tally.domain.regex import regex
+from tally.domain.remedies import CHECK_THE_SUMS
 from tally.sheets.annotations import is_total
 from tally.sheets.grid import Grid
 
@@ -222,8 +223,7 @@ def _in_any_order(said: Figures, made: Sequence[Figures]) -> list[Figures]:
 def _problem(grid: Grid, cells: Sequence[tuple[int, int]]) -> Problem:
     shown = tuple(grid.address(*cell) for cell in cells[:_SHOWN])
     found = say("有{count}格合计与录入的符号不同：{cells}", count=len(cells), cells=shown)
-    remedy = say("对照选票核对这些票（或这些人）的符号；公式范围错了的，改正公式；是同样的票有几张的，表头改为“张数”")
-    return warning("T857", grid.place(), found, remedy)
+    return warning("T857", grid.place(), found, CHECK_THE_SUMS)
 
 
 def _figures(texts: Iterable[str]) -> Figures:

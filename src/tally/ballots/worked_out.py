@@ -19,6 +19,7 @@ from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile
 from tally.domain.message import say
 from tally.domain.problem import Problem, place, warning
+from tally.domain.remedies import CHECK_THE_TALLY_SHEET
 from tally.sheets.grid import Grid
 from tally.sheets.markup.archive import BROKEN
 from tally.sheets.markup.sheet_scan import FORMULA_ROWS
@@ -31,7 +32,6 @@ _REFERENCE = r"(('[^']{1,99}'|[^!(]{1,99})!)?\$?[A-Z]{1,3}\$?\d+"
 _ELSEWHERE = r"![$A-Z\d:]+"  # cells of another sheet
 _REMAINDER = r"-(SUM)?\(?(\$?{}\$?|\d)\d"  # less other cells of a column, or less ten and more
 _MOST_BYTES = 1 << 18  # formulas are read slowly, and the hall waits
-_COMPARE = say("对照签了字的计票单，改正抄错的数")
 Cell = tuple[int, int]
 
 
@@ -44,7 +44,7 @@ def figures_worked_out(grid: Grid, people: Sequence[Sequence[Cell]], file: Path)
         for cell in cells:
             if own.intersection(map("".join, re.findall(_CELL, written.get(grid.cell_of(*cell), "")))):
                 found = say("这个数是用同一人的别的数减出来的：赞成票抄错、漏加，也总能对上有效票数，程序查不出")
-                yield warning("T857", grid.place(*cell), found, _COMPARE, "I2")
+                yield warning("T857", grid.place(*cell), found, CHECK_THE_TALLY_SHEET, "I2")
                 return
     figures = [cell for cells in people for cell in cells]
     yield from _opaque(grid, {grid.cell_of(*cell) for cell in figures} - {*written})
@@ -60,7 +60,7 @@ def _from_a_rival(grid: Grid, people: Sequence[Sequence[Cell]], written: Mapping
         text = re.sub(_ELSEWHERE, "", written.get(grid.cell_of(*cell), ""))
         for other in sorted(counted.keys() & map("".join, re.findall(_CELL, text))):
             found = say("这个数是从 {cell} 算出来的，不是数出来的：不赞成一个人的票，不一定赞成另一个", cell=other)
-            yield warning("T857", grid.place(*cell), found, _COMPARE)
+            yield warning("T857", grid.place(*cell), found, CHECK_THE_TALLY_SHEET)
 
 
 def marks_worked_out(grid: Grid, piles: Sequence[Pile]) -> Iterator[Problem]:
@@ -98,7 +98,7 @@ def _added_twice(grid: Grid, cells: Sequence[Cell], written: Mapping[Cell, str])
         terms = Counter(re.split("[+,]", text))
         if all(re.fullmatch(_REFERENCE, term) for term in terms) and len(terms) < terms.total():
             found = say("公式里同一格加了两遍：{cell}", cell=terms.most_common(1)[0][0])
-            yield warning("T857", grid.place(*cell), found, _COMPARE)
+            yield warning("T857", grid.place(*cell), found, CHECK_THE_TALLY_SHEET)
 
 
 def _plain_sums(grid: Grid, cells: Sequence[Cell], written: Mapping[Cell, str]) -> Iterator[Problem]:
@@ -111,7 +111,7 @@ def _plain_sums(grid: Grid, cells: Sequence[Cell], written: Mapping[Cell, str]) 
     teams = [team for team in zip(*sums.values(), strict=False) if len({*team}) >= _TELLING]
     if len({*teams}) < len(teams):
         found = say("每个公式里都有两个加数相同：可能把一个组加了两遍")
-        yield warning("T857", grid.place(*min(sums)), found, _COMPARE)
+        yield warning("T857", grid.place(*min(sums)), found, CHECK_THE_TALLY_SHEET)
 
 
 def heaps_by_remainder(grid: Grid, piles: Sequence[Batch], file: Path) -> Iterator[Problem]:

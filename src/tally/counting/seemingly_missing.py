@@ -33,6 +33,7 @@ from tally.counting.series import (
 from tally.domain.election import Contest, Election
 from tally.domain.message import NOTHING, Message, say
 from tally.domain.problem import Problem, place, warning
+from tally.domain.remedies import LOOK_FOR_THE_MISSING
 from tally.rules.meeting import voted
 
 ONE_IN = 8  # where more 票号 lack, ballots were not numbered one after another
@@ -157,8 +158,11 @@ def seemingly_missing(
         found = ((pile, _within_a_team(pile, some) or _before_a_team(pile, some)) for pile, some in own)
         for pile, inside in islice(((pile, inside) for pile, inside in found if inside), 1):
             clue, where = say("没有票号{numbers}；{more}", numbers=inside, more=clue), pile.name.partition(" › ")[0]
-    remedy = say("对照选票查找漏录的票，核对实到人数和收回张数")
-    return [] if clue is NOTHING else [warning("T872", where, say("{clue}选票可能不全", clue=clue), remedy, "I1")]
+    return (
+        []
+        if clue is NOTHING
+        else [warning("T872", where, say("{clue}选票可能不全", clue=clue), LOOK_FOR_THE_MISSING, "I1")]
+    )
 
 
 def _within_a_team(pile: Entered, all_piles: Sequence[Entered]) -> tuple[str, ...]:

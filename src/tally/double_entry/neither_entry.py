@@ -13,6 +13,7 @@ from tally.domain.election import Contest, Election, Method
 from tally.domain.legend import Mark, fold, read_mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
+from tally.domain.remedies import CHECK_THESE_BALLOTS
 from tally.double_entry.difference import Difference, Found
 from tally.double_entry.elected_by import elected_by, named
 from tally.double_entry.entry import Entry, Typed
@@ -50,7 +51,7 @@ def like_neither(
     if numbers:
         shown = in_short([*dict.fromkeys(numbers)])
         said = say("票号{numbers}：核定以后与两份录入都不同，可能是拖下来的", numbers=shown)
-        yield warning("T883", contest.office, said, say("对照这几张选票；录错的改正，没有错的不用改"))
+        yield warning("T883", contest.office, said, CHECK_THESE_BALLOTS)
 
 
 def circled(

@@ -16,11 +16,11 @@ from tally.domain.ballot import Batch
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
+from tally.domain.remedies import CHECK_THESE_BALLOTS
 from tally.double_entry.entry import Entry, compared_columns
 
 _FEWEST = 12  # rows that differ: fewer are corrections
 _ONCE_IN = 1000
-_LOOK = say("对照这几张选票；录错的改正，没有错的不用改")
 
 
 def left_from_before(election: Election, old: Entry, new: Entry) -> Iterator[Problem]:
@@ -38,7 +38,7 @@ def left_from_before(election: Election, old: Entry, new: Entry) -> Iterator[Pro
             found = say(
                 "从这一行起的{count}行与上一次计票的一行行相同，其余的却多半重录过：可能是试录时留下的", count=len(run)
             )
-            yield warning("T877", now[run[0]].place(), found, _LOOK)
+            yield warning("T877", now[run[0]].place(), found, CHECK_THESE_BALLOTS)
         elif len(new.piles(contest)) == 1 and (last := typed_up_to(same)):
             found = say("上面的行多半重录过，从这一行起的{count}行仍与上一次计票的相同", count=len(now) - last)
             yield warning("T691", now[last].place(), found, say("上一次是试录的，这些行也要重录；不是的，不用改"))
@@ -76,7 +76,7 @@ def left_beside(then: Batch, now: Batch, ruled: Container[int | str]) -> Iterato
                 ballots=numbers,
                 what=what,
             )
-            yield warning("T877", now.name, found, _LOOK)
+            yield warning("T877", now.name, found, CHECK_THESE_BALLOTS)
 
 
 def typed_up_to(same: Sequence[bool]) -> int:

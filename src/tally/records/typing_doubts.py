@@ -10,6 +10,7 @@ from tally.ballots.ballot_numbers import in_short
 from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
+from tally.domain.remedies import CHECK_THESE_BALLOTS
 
 
 @frozen
@@ -68,7 +69,7 @@ class TypingDoubt:
                 return warning("T613", self.place, found, remedy)
             case "T613":
                 found = say("第{number}张核对以后又有人改过，所计的与核对时录的不同", number=numbers)
-                return warning("T613", self.place, found, say("对照这几张选票；录错的改正，没有错的不用改"))
+                return warning("T613", self.place, found, CHECK_THESE_BALLOTS)
             case "T852":
                 found = say("这几个票号两台电脑各录过，只算了这里的：{numbers}", numbers=numbers)
                 remedy = say(

@@ -27,6 +27,7 @@ from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
+from tally.domain.remedies import CHECK_THESE_BALLOTS
 from tally.sheets.grid import Grid
 
 _NAMED = 6  # rows
@@ -79,7 +80,7 @@ def _entered_at_once(grid: Grid) -> Iterator[Problem]:
                 count=len(again),
                 rows=tuple(map(grid.address, again[:_NAMED])),
             )
-            yield warning("T886", grid.place(head, column), found, say("对照这几张选票；录错的改正，没有错的不用改"))
+            yield warning("T886", grid.place(head, column), found, CHECK_THESE_BALLOTS)
 
 
 def _entered_early(grid: Grid) -> Iterator[Problem]:
@@ -98,9 +99,7 @@ def _entered_early(grid: Grid) -> Iterator[Problem]:
                     begun="{}:{:02}".format(*divmod(begun, 60)),
                     rows=tuple(map(grid.address, rows[:_NAMED])),
                 )
-                yield warning(
-                    "T886", grid.place(head, column), found, say("对照这几张选票；录错的改正，没有错的不用改")
-                )
+                yield warning("T886", grid.place(head, column), found, CHECK_THESE_BALLOTS)
 
 
 def _before_the_vote(grid: Grid, election: Election) -> Iterator[Problem]:

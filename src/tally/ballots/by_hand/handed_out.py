@@ -8,13 +8,14 @@ from tally.ballots.by_hand.labels import is_other_list
 from tally.ballots.by_hand.results import teams_among
 from tally.ballots.by_hand.void import RECOUNT, is_a_slip
 from tally.ballots.heading_words import HEADER_WITHIN
-from tally.ballots.notes.own_words import LOOK_FOR_MORE, most_ballots
+from tally.ballots.notes.own_words import most_ballots
 from tally.ballots.other_team import ANOTHER_BOX, teams_named
 from tally.domain.count import AnyPile
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
+from tally.domain.remedies import LOOK_FOR_THE_MISSING
 from tally.sheets.annotations import is_total
 from tally.sheets.grid import Grid
 
@@ -57,4 +58,4 @@ def _of_all(grid: Grid, head: int, rows: range, election: Election) -> Iterator[
                 found = say(
                     "表里写着“{text}”，要计的却只有{count}张", text=say("合计{count}张", count=total), count=max(wanted)
                 )
-                yield warning("T857", grid.place(head, at), found, LOOK_FOR_MORE)
+                yield warning("T857", grid.place(head, at), found, LOOK_FOR_THE_MISSING)

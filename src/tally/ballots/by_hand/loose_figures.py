@@ -14,7 +14,7 @@ from pathlib import PurePath
 
 from tally.ballots.by_hand.results import REMEDY, is_read
 from tally.ballots.by_hand.void import MORE_THAN_ISSUED, perhaps_void
-from tally.ballots.notes.own_words import LOOK_FOR_MORE, most_ballots
+from tally.ballots.notes.own_words import most_ballots
 from tally.ballots.remarks import Pile
 from tally.ballots.unfollowed.pointed_notes import rows_around
 from tally.domain.election import Election
@@ -23,6 +23,7 @@ from tally.domain.message import Message, say
 from tally.domain.numerals import as_stated
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
+from tally.domain.remedies import LOOK_FOR_THE_MISSING
 from tally.sheets.grid import Grid
 
 _ALL_CAME = regex(r"应到(?=\D{0,4}\d+[名人]\W*(全部|全体|全员|均已?|全)(到|出席))")
@@ -76,7 +77,7 @@ def _against(words: str, number: int, piles: Sequence[Pile], election: Election)
         if "超过#" in words:
             halves = {hall // 2 for hall in (*people, entitled)}
         odd = number not in halves and _is_near(number, present // 2 + 1)
-        return (say("计票按实到{count}名", count=present), LOOK_FOR_MORE) if odd else None
+        return (say("计票按实到{count}名", count=present), LOOK_FOR_THE_MISSING) if odd else None
     typed = sum(pile.batch.ballots for pile in piles)
     if _BLANK.search(words) and len(piles) == 1 and typed >= max(wanted):
         batch = piles[0].batch
@@ -84,7 +85,11 @@ def _against(words: str, number: int, piles: Sequence[Pile], election: Election)
         blank = int((abstained.all(axis=0) | (batch.void != 0)).sum())
         of_cells = "弃权" in words and number in (abstained.sum(), abstained.any(axis=0).sum())
         odd = blank < number <= typed // 4 and not of_cells and election.method.legend.empty is Mark.ABSTAIN
-        return (say("录入的空白票是{count}张", count=int(abstained.all(axis=0).sum())), LOOK_FOR_MORE) if odd else None
+        return (
+            (say("录入的空白票是{count}张", count=int(abstained.all(axis=0).sum())), LOOK_FOR_THE_MISSING)
+            if odd
+            else None
+        )
     if _VOID.search(words) or _VALID.search(words):
         said = number if _VOID.search(words) else typed - number
         whole, void = len(piles) == 1 and typed >= max(wanted), sum(map(perhaps_void, piles))
@@ -92,12 +97,12 @@ def _against(words: str, number: int, piles: Sequence[Pile], election: Election)
         return (say("录入的票里至多{count}张无效", count=void), REMEDY) if odd else None
     if _COLLECTED.search(words):
         odd = number > max(wanted) and _is_near(number, max(wanted))
-        return (say("要计的是{count}张", count=max(wanted)), LOOK_FOR_MORE) if odd else None
+        return (say("要计的是{count}张", count=max(wanted)), LOOK_FOR_THE_MISSING) if odd else None
     if _COULD_VOTE.search(words) and len(piles) == 1 and number < typed >= max(wanted) and _is_near(number, typed):
         return say("要计的是{count}张", count=typed), MORE_THAN_ISSUED
     came = _CAME.search(words) or (number != entitled and _HAVE_A_VOTE.search(words))
     odd = bool(came) and number > max(people) and _is_near(number, max(people))
-    return (say("计票按实到{count}名", count=present), LOOK_FOR_MORE) if odd else None
+    return (say("计票按实到{count}名", count=present), LOOK_FOR_THE_MISSING) if odd else None
 
 
 def _is_near(number: int, own: int) -> bool:

@@ -24,6 +24,7 @@ from tally.domain.message import say
 from tally.domain.numerals import number_in_words
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
+from tally.domain.remedies import LOOK_FOR_THE_MISSING
 from tally.sheets.grid import Grid
 
 _GOES_ON = regex(r"(?i)^(sheet|工作表)\d+$|续|页")
@@ -68,7 +69,7 @@ def _sums_of_more(grids: Sequence[Grid], election: Election) -> Iterator[Problem
             votes, ballots = max(one.figures, default=0), contest.collected or 0
             if votes > ballots and (one.kind == "approve" or one.heading in VOTES) and not one.is_a_share:
                 found = say("这里有人得{votes}票，计入的却只有{count}张选票", votes=votes, count=ballots)
-                yield warning("T872", one.place, found, say("对照选票查找漏录的票，核对实到人数和收回张数"))
+                yield warning("T872", one.place, found, LOOK_FOR_THE_MISSING)
 
 
 def _goes_on(grid: Grid) -> bool:
@@ -102,7 +103,7 @@ def _other_teams(grids: Sequence[Grid], piles: Sequence[AnyPile]) -> Iterator[Pr
         said = TEAMS_IN_ALL.search(text)
         if said and there < (int(said[1]) if said[1].isdecimal() else number_in_words(said[1])):
             found = say("表里写着“{text}”，文件里却只见到{count}组", text=said[0], count=there)
-            yield warning("T878", grid.place(), found, say("对照选票查找漏录的票，核对实到人数和收回张数"))
+            yield warning("T878", grid.place(), found, LOOK_FOR_THE_MISSING)
             return
 
 
@@ -124,7 +125,7 @@ def _gap_in_titles(grids: Sequence[Grid], piles: Sequence[AnyPile], election: El
         held = {number for number, _ in _tallied_teams(grids, piles)}
         if lacking := tuple(team_called(at, "组") for at in range(1, max(held, default=0)) if at not in held):
             found = say("{clue}选票可能不全", clue=say("找不到“{names}”；", names=lacking[:_NAMED]))
-            yield warning("T872", grids[0].place(), found, say("对照选票查找漏录的票，核对实到人数和收回张数"))
+            yield warning("T872", grids[0].place(), found, LOOK_FOR_THE_MISSING)
 
 
 def _too_few_for_the_teams(grids: Sequence[Grid], pile: AnyPile, election: Election) -> Iterator[Problem]:
@@ -137,7 +138,7 @@ def _too_few_for_the_teams(grids: Sequence[Grid], pile: AnyPile, election: Elect
         teams = int(said[1]) if said[1].isdecimal() else number_in_words(said[1])
         if pile.ballots < total and 2 * total <= (2 * teams - 1) * pile.ballots:
             found = say("表里写着“{text}”，这一份{own}张，全部却只有{all}张", text=said[0], own=pile.ballots, all=total)
-            yield warning("T878", grid.place(), found, say("对照选票查找漏录的票，核对实到人数和收回张数"))
+            yield warning("T878", grid.place(), found, LOOK_FOR_THE_MISSING)
 
 
 def _other_boxes(grids: Sequence[Grid], piles: Sequence[AnyPile], election: Election) -> Iterator[Problem]:

@@ -16,6 +16,7 @@ from tally.ballots.remarks import Pile
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
+from tally.domain.remedies import CHECK_THESE_BALLOTS, LOOK_FOR_THE_MISSING
 from tally.sheets.grid import Grid
 
 _MADE_FROM = regex(r"(\d+)(?:\W?[a-zA-Z甲乙丙丁]|[-_之(（]\d[)）]?)")
@@ -48,8 +49,7 @@ def copied_with_their_numbers(grid: Grid, piles: Sequence[Pile]) -> Iterator[Pro
                 count=len(same),
                 rows=tuple(map(grid.address, same[:_NAMED])),
             )
-            remedy = say("对照这几张选票；录错的改正，没有错的不用改")
-            yield warning("T886", grid.place(same[0], column), found, remedy)
+            yield warning("T886", grid.place(same[0], column), found, CHECK_THESE_BALLOTS)
             return
 
 
@@ -66,8 +66,7 @@ def deleted_with_their_numbers(grid: Grid, pile: Pile) -> Iterator[Problem]:
         cut_out = len(resumed) == 1 and resumed[0] % 10 != 1 and len(lacking) <= 2 * len(numbers)  # teams begin at 51
         if (cut_out or 0 < _MOSTLY * len(lacking) <= len(numbers)) and not texts >= {*(pile.batch.numbers or ["?"])}:
             found = say("这一列的编号少了{numbers}：可能删去过几行", numbers=in_short(lacking))
-            remedy = say("对照选票查找漏录的票，核对实到人数和收回张数")
-            yield warning("T872", grid.place(rows[0] - 1, column), found, remedy)
+            yield warning("T872", grid.place(rows[0] - 1, column), found, LOOK_FOR_THE_MISSING)
 
 
 def perhaps_retyped(grid: Grid, pile: Pile) -> Iterator[Problem]:

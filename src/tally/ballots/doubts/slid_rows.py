@@ -22,6 +22,7 @@ from tally.domain.ballot import Batch
 from tally.domain.legend import Mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
+from tally.domain.remedies import CHECK_THESE_BALLOTS
 from tally.sheets.grid import Grid
 
 _SELDOM = 8  # cells for each empty one, where a typist fills them
@@ -48,8 +49,7 @@ def slid_rows(sheet: Grid, piles: Sequence[Pile]) -> Iterator[Problem]:
                 "第{rows}行一连在这一格没有符号，不像巧合：要是整行错了一列，两种选票都录错了",
                 rows=in_short([str(sheet.row_number(int(rows[at]))) for at in run]),
             )
-            remedy = say("对照这几张选票；录错的改正，没有错的不用改")
-            yield warning("T883", sheet.place(int(rows[run[0]]), columns[end]), found, remedy)
+            yield warning("T883", sheet.place(int(rows[run[0]]), columns[end]), found, CHECK_THESE_BALLOTS)
 
 
 def with_short_rows(piles: Sequence[Pile]) -> list[Batch]:

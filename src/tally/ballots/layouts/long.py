@@ -24,7 +24,7 @@ from tally.ballots.layouts.layout import (
     kind_of,
     last_filled,
 )
-from tally.ballots.layouts.lists.named_amiss import LOOK_THEM_UP, approved_unnamed, misnumbered, strayed
+from tally.ballots.layouts.lists.named_amiss import approved_unnamed, misnumbered, strayed
 from tally.ballots.layouts.office_titles import titled
 from tally.ballots.suspicion import each, suspicious
 from tally.ballots.unfollowed.unread_columns import unused_columns
@@ -32,6 +32,7 @@ from tally.domain.election import Contest, Method
 from tally.domain.legend import Mark, read_mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, warning
+from tally.domain.remedies import CHECK_THESE_BALLOTS
 from tally.names.brackets import sets_apart
 from tally.names.normalise import find_person, normalise
 from tally.names.titles import is_likely_name
@@ -258,7 +259,7 @@ def _undrawn(
     if 0 < 4 * len(bare) < min(rowless, len(lines)):
         shown = tuple(grid.address(line, sign) for line in bare[:3])
         found = say("有{count}行写了候选人，没有写符号，已按没有画符号计：{cells}", count=len(bare), cells=shown)
-        yield warning("T364", grid.place(), found, LOOK_THEM_UP)
+        yield warning("T364", grid.place(), found, CHECK_THESE_BALLOTS)
     if method.legend.empty is Mark.APPROVE:
         yield from approved_unnamed(grid, contest, {people[name] for _, name in cells if name in people})
 

@@ -15,6 +15,7 @@ from tally.domain.election import Contest
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
+from tally.domain.remedies import CHECK_THESE_BALLOTS
 from tally.folder.leaving_words import speaks_against
 from tally.names.normalise import NOTE, name_key
 from tally.sheets.grid import Grid
@@ -33,7 +34,7 @@ def note_in_name(file: str, stem: str, contests: Sequence[Contest]) -> Iterator[
     """Warn where a file or a sheet is called after what is wrong in it (T885)."""
     if not stem.isascii() and (re.search(_UNFINISHED, stem) or says_faulty(stem) or of_votes(stem, contests, set())):
         found = say("名称里写着“{note}”，计票时没有照它改", note=stem[:50])
-        yield warning("T885", file, found, say("对照这几张选票；录错的改正，没有错的不用改"))
+        yield warning("T885", file, found, CHECK_THESE_BALLOTS)
 
 
 def unusual_names(grid: Grid, stem: str, own: Sequence[str]) -> Iterator[Unused]:

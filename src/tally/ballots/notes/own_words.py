@@ -18,11 +18,11 @@ from tally.domain.message import Message, say
 from tally.domain.numerals import as_stated
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
+from tally.domain.remedies import LOOK_FOR_THE_MISSING
 from tally.folder.seats_said import other_seats, out_of, to_elect
 from tally.sheets.grid import Grid
 from tally.sheets.table import Area
 
-LOOK_FOR_MORE = say("对照选票查找漏录的票，核对实到人数和收回张数")
 _COVER = ("应选", "实到", "发出", "收回")
 _AGAINST = regex("不赞成|不同意|反对|([未不没]得|失|扣|差额|落选|否决|×)票|[划差]掉|[划画打][×叉]")
 _A_BAND = regex("(不赞成|不同意|反对)票?")  # over the names
@@ -110,7 +110,7 @@ def other_figures(grid: Grid, election: Election) -> Iterator[Problem]:
             remedy = say("两种选票并排的，在表头上面加一行，各在第一名候选人上面写“党委委员”“纪委委员”；不是的，不用改")
             yield _otherwise(election, grid.place(), said.strip()[:30], remedy)
     for said in _against_the_hall(titles, election):
-        yield _otherwise(election, grid.place(), said, LOOK_FOR_MORE)
+        yield _otherwise(election, grid.place(), said, LOOK_FOR_THE_MISSING)
 
 
 def _stating(grid: Grid, letters: str) -> list[str]:
@@ -166,7 +166,7 @@ def other_cover(cover: Grid, election: Election) -> Iterator[Problem]:
         most["发出"] = 0 if not trial and (contest.issued or contest.collected) else most["收回"]
         for label, number, where in on_cover(cover, contest, election, _COVER):
             if number > (most.get(label) or number):
-                yield _otherwise(election, where, f"{label}{number}", LOOK_FOR_MORE)
+                yield _otherwise(election, where, f"{label}{number}", LOOK_FOR_THE_MISSING)
             elif label == "应选" and not (election.previous or election.preliminary) and number != contest.seats:
                 yield _otherwise(election, where, f"{label}{number}", say("对照选举办法，核对应选名额"))
 
@@ -195,14 +195,14 @@ def more_in_all(grid: Grid, contests: Sequence[Contest], election: Election) -> 
         last = int(named[1] or (named[2] if named.string in grid.file else 0)) if named else 0
         if named and 0 < most < last != together:
             found = say("写着“{text}”，要计的却只有{count}张", text=named[0], count=most)
-            yield warning("T878", grid.place(), found, LOOK_FOR_MORE)
+            yield warning("T878", grid.place(), found, LOOK_FOR_THE_MISSING)
             return
     for note in _stating(grid, "张收计"):
         bare = _BARE_TOTAL.fullmatch(fold(note))  # a far greater one is that of the votes
         said = re.search(IN_ALL, fold(note)) or (bare if bare and 2 * int(bare[2]) < 3 * most else None)
         if said and 0 < most < int(said[2]) != together:
             found = say("表里写着“{text}”，要计的却只有{count}张", text=said[1], count=most)
-            yield warning("T878", grid.place(), found, LOOK_FOR_MORE)
+            yield warning("T878", grid.place(), found, LOOK_FOR_THE_MISSING)
             return
 
 

@@ -15,6 +15,7 @@ from tally.domain.legend import fold
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
+from tally.domain.remedies import CHECK_THESE_BALLOTS
 from tally.sheets.grid import Grid
 
 _CORRECTS = regex("更正|[改修订纠]正|修改|勘误|差错|原录|应为|改为")
@@ -46,7 +47,7 @@ def unread_register(
             "这里像是按票号列着要改的或无效的票：{numbers}，计票时没有照它改",
             numbers=(*dict.fromkeys(numbers),)[:_NAMED],
         )
-        yield warning("T885", grid.place(), found, say("对照这几张选票；录错的改正，没有错的不用改"))
+        yield warning("T885", grid.place(), found, CHECK_THESE_BALLOTS)
 
 
 def _listed(lines: Lines) -> list[str]:

@@ -17,6 +17,7 @@ from tally.domain.count import Tallied
 from tally.domain.election import Contest
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
+from tally.domain.remedies import CHECK_THE_TALLY_SHEET
 from tally.names.normalise import find_person
 from tally.sheets.grid import Grid
 from tally.sheets.looks.colours import unstressed
@@ -75,7 +76,7 @@ def _other_winners(grid: Grid, piles: Sequence[Tallied], contest: Contest) -> It
             if votes[last] < votes[first]:
                 names = {"name": contest.candidates[last].name, "other": contest.candidates[first].name}
                 found = say("颜色像是标出了当选的人，其中有{name}；票数却是{other}的多", **names)
-                yield warning("T882", grid.place(*cells[last]), found, say("对照签了字的计票单，改正抄错的数"))
+                yield warning("T882", grid.place(*cells[last]), found, CHECK_THE_TALLY_SHEET)
                 return
 
 

@@ -24,6 +24,7 @@ from tally.domain.election import Contest
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
+from tally.domain.remedies import CHECK_THE_TALLY_SHEET
 from tally.names.brackets import describes
 from tally.names.titles import is_likely_name
 from tally.sheets.grid import Grid
@@ -121,14 +122,12 @@ def _worked_out(grid: Grid, rows: Mapping[str, Row], head: int, column: int, pil
     in_order = [str(at + 1) for at in range(len(lines))]
     if heading == "序号" and lines == sorted(lines) and texts != in_order and {*texts} == {*in_order}:
         found = say("序号乱了，姓名还是选票上的次序；已照姓名计")
-        yield warning("T219", grid.place(head, column), found, say("对照签了字的计票单，改正抄错的数"))
+        yield warning("T219", grid.place(head, column), found, CHECK_THE_TALLY_SHEET)
     votes = {kind: {name: _figure(grid, row, kind) for name, row in rows.items()} for kind in FIGURES}
     votes["others"] = {name: pile.count.valid - got for name, got in votes["approve"].items()}
     if name := out_of_step(dict(zip(rows, texts, strict=True)), votes, pile.count.valid):
         found = say("这一列别人的数都与票数相符，{name}的不符", name=name)
-        yield warning(
-            "T857", grid.place(rows[name]["approve"][0], column), found, say("对照签了字的计票单，改正抄错的数")
-        )
+        yield warning("T857", grid.place(rows[name]["approve"][0], column), found, CHECK_THE_TALLY_SHEET)
 
 
 def _figure(grid: Grid, row: Row, kind: str) -> int:
@@ -205,5 +204,5 @@ def _noted(grid: Grid, piles: Sequence[Tallied], contests: Sequence[Contest]) ->
                 and not any(int(said[2]) in known[key] for key in named)
             ):
                 found = say("这里写着“{note}”，计票时没有照它改", note=text.strip()[:50])
-                yield warning("T885", grid.place(), found, say("对照签了字的计票单，改正抄错的数"))
+                yield warning("T885", grid.place(), found, CHECK_THE_TALLY_SHEET)
                 return

@@ -14,6 +14,7 @@ from tally.ballots.tally_checks.summary import Summary
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
+from tally.domain.remedies import CHECK_THE_TALLY_SHEET
 from tally.sheets.table import Flaw
 
 _TELLING = 4  # different figures in a column; two honest teams may well share fewer
@@ -23,7 +24,6 @@ _BALLOTS = regex(r"(\d{1,4})张")
 _A_BOX = 4  # ballots
 _A_SLIP = 8  # approvals
 OF_A_TEAM = regex("[组团箱]")  # the sum of such columns is held against the count as a recount is
-_COPY_AGAIN = say("对照签了字的计票单，改正抄错的数")
 _ADD_IT = say("漏了的，补上这一列，重新合计；本来没有的，不用改")
 _COMPARE = say("对照两个组的纸质计票单；没有错的不用改")
 
@@ -74,7 +74,7 @@ def _not_filled_in(summary: Summary, figures: _Figures) -> Iterator[Problem]:
     for (name, row), at in product(summary.candidates.items(), figures):
         if not grid.text(row, at).strip() or grid.flaws.get((row, at)) in (Flaw.STRUCK, Flaw.CROSSED):
             found = say("{name}在“{team}”的票数空着，或划掉了；计的是合计", name=name, team=summary.teams[at])
-            yield warning("T857", grid.place(row, at), found, _COPY_AGAIN)
+            yield warning("T857", grid.place(row, at), found, CHECK_THE_TALLY_SHEET)
 
 
 def _misadded(summary: Summary) -> Iterator[Problem]:
@@ -86,7 +86,7 @@ def _misadded(summary: Summary) -> Iterator[Problem]:
     elsewhere = summary.candidates.values() if all(map(OF_A_TEAM.search, summary.teams.values())) else ()
     for row in (row for row in wrong if row not in elsewhere and 2 * len(wrong) < len(rows)):
         found = say("合计写的是{told}，各组之和是{total}", told=summary.grid.text(row, summary.sums), total=added[row])
-        yield warning("T857", summary.grid.place(row, summary.sums), found, _COPY_AGAIN)
+        yield warning("T857", summary.grid.place(row, summary.sums), found, CHECK_THE_TALLY_SHEET)
 
 
 def _ballots(summary: Summary, column: int) -> int:
@@ -109,10 +109,10 @@ def _sums(summary: Summary, figures: _Figures, seats: int) -> Iterator[Problem]:
         where = summary.grid.place(summary.head, at)
         if least[at] > most and 2 * abs(spare) < least[at]:  # else these are not just the teams of this sum
             found = say("“{team}”一列的赞成票共{votes}票，{ballots}张有效票投不出这些数", **about, ballots=most)
-            yield warning("T857", where, found, _COPY_AGAIN)
+            yield warning("T857", where, found, CHECK_THE_TALLY_SHEET)
         elif (less := unused[at]) >= _A_SLIP + 4 * (sum(unused.values()) - less):
             found = say("“{team}”一列的赞成票共{votes}票，比选满少{less}票，别的组却几乎都选满了", **about, less=less)
-            yield warning("T857", where, found, _COPY_AGAIN)
+            yield warning("T857", where, found, CHECK_THE_TALLY_SHEET)
 
 
 def _unlike(summary: Summary, figures: _Figures) -> Iterator[Problem]:

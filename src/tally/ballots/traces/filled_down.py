@@ -20,6 +20,7 @@ from tally.domain.frozen import frozen
 from tally.domain.legend import Mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
+from tally.domain.remedies import CHECK_THESE_BALLOTS
 from tally.sheets.grid import Grid
 
 ONCE_IN = 1_000  # honest piles would hold such a stretch less often
@@ -203,4 +204,4 @@ def told_of_filling(
                 count=count,
                 name=grid.text(headings.row, column),
             )
-    return [warning("T883", where, said, say("对照这几张选票；录错的改正，没有错的不用改"))]
+    return [warning("T883", where, said, CHECK_THESE_BALLOTS)]

@@ -16,6 +16,7 @@ from tally.domain.election import Contest
 from tally.domain.legend import Mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
+from tally.domain.remedies import CHECK_THESE_BALLOTS
 from tally.sheets.grid import Grid
 
 _SHORTEST = 10  # ballots
@@ -55,7 +56,7 @@ def told_of_untyped(
             "T876",
             grid.place(rows[first], columns[at]),
             say("从这里到最后，每张票对{name}都按弃权计，不像巧合：可能漏录了", name=name),
-            say("对照这几张选票；录错的改正，没有错的不用改"),
+            CHECK_THESE_BALLOTS,
         )
         for at, first in untyped_columns(marks, contest.seats)
         if (name := contest.candidates[at].name) not in (contest.withdrawn or ())

@@ -19,6 +19,7 @@ from tally.domain.election import Contest
 from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
+from tally.domain.remedies import CHECK_THE_COLUMNS, CHECK_THE_KEYS, CHECK_THESE_BALLOTS
 
 ONCE_IN = 1_000  # honest teams would differ so much less often
 _MOST = 1_000  # ballots more that are reckoned with: they prove enough
@@ -190,12 +191,10 @@ def exchange_problems(contest: Contest, piles: Sequence[tuple[str, Count]]) -> l
         if one.candidates:
             names = tuple(contest.candidates[at].name for at in one.candidates)
             found = say("{names}的得票与其余各摞对调了，不像巧合：这一摞的列可能错了位", names=names)
-            remedy = say("抽几张票对照表头和这几列；错位的，把列改正后重新计票；没有错的，不用改")
-            problems.append(warning("T880", name, found, remedy))
+            problems.append(warning("T880", name, found, CHECK_THE_COLUMNS))
         else:
             found = say("这一摞的赞成与不赞成同其余各摞恰好相反，不像巧合：符号可能录反了")
-            remedy = say("抽几张票对照；录反的（如 1 和 0），把这一摞的符号对换后重新计票；没有录反的，不用改")
-            problems.append(warning("T881", name, found, remedy))
+            problems.append(warning("T881", name, found, CHECK_THE_KEYS))
         if of_two:
             either = say("{found}（只有两摞，也可能错在 {other}）", found=found, other=named[named[0] == name])
             problems[-1] = replace(problems[-1], found=either)
@@ -203,5 +202,5 @@ def exchange_problems(contest: Contest, piles: Sequence[tuple[str, Count]]) -> l
         found = say(
             "这一摞每张票对{name}都一样，其余各摞却不是，不像巧合：可能是拖下来的", name=contest.candidates[who].name
         )
-        problems.append(warning("T883", piles[team][0], found, say("对照这几张选票；录错的改正，没有错的不用改")))
+        problems.append(warning("T883", piles[team][0], found, CHECK_THESE_BALLOTS))
     return problems

@@ -15,6 +15,7 @@ from tally.domain.ballot import Batch
 from tally.domain.election import Contest
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
+from tally.domain.remedies import CHECK_THESE_BALLOTS
 
 _PAGE, _MOST = 30, 2048  # ballots
 
@@ -44,5 +45,5 @@ def told_of_pages(whole: Batch, contest: Contest) -> Iterator[Problem]:
         whose = say("整行") if run.candidate is None else contest.candidates[run.candidate].name
         numbers = in_short(whole.numbers[run.first : run.last])
         found = say("票号{numbers}，{whose}的符号都相同，不像巧合：可能是拖下来的", numbers=numbers, whose=whose)
-        yield warning("T883", whole.name, found, say("对照这几张选票；录错的改正，没有错的不用改"))
+        yield warning("T883", whole.name, found, CHECK_THESE_BALLOTS)
     yield from told_of_twins(whole, contest)

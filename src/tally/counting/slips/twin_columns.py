@@ -19,6 +19,7 @@ from tally.domain.election import Contest
 from tally.domain.legend import Mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
+from tally.domain.remedies import CHECK_THESE_BALLOTS
 
 _ONCE_IN = 100_000  # far beyond a thousand: a count has many piles, and who crosses out one often crosses out more
 _TEAMS = 24
@@ -59,4 +60,4 @@ def told_of_twins(batch: Batch, contest: Contest) -> Iterator[Problem]:
             "{names}两列的符号每张票都相同，不像巧合：可能把一列复制到了另一列",
             names=tuple(contest.candidates[at].name for at in pair),
         )
-        yield warning("T883", batch.name, found, say("对照这几张选票；录错的改正，没有错的不用改"))
+        yield warning("T883", batch.name, found, CHECK_THESE_BALLOTS)

@@ -21,6 +21,7 @@ from tally.domain.election import Contest
 from tally.domain.legend import Mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
+from tally.domain.remedies import CHECK_THE_COLUMNS, CHECK_THESE_BALLOTS
 
 _ASTRAY, _BEYOND_CHANCE = 16, 36  # spreads, squared: at one given place; at whichever place of a pile
 _OF_TWO = 50  # spreads, squared, of two candidates together who are no rivals
@@ -136,8 +137,7 @@ def told_of_askew(batch: Batch, contest: Contest) -> Iterator[Problem]:
             last=last,
             names=tuple(contest.candidates[at].name for at in sorted(as_typed[[*astray]].tolist())),
         )
-        remedy = say("抽几张票对照表头和这几列；错位的，把列改正后重新计票；没有错的，不用改")
-        yield warning("T880", batch.name, said, remedy)
+        yield warning("T880", batch.name, said, CHECK_THE_COLUMNS)
 
 
 def left_as_filled(piles: Sequence[Order]) -> Iterator[tuple[int, int]]:
@@ -164,4 +164,4 @@ def told_of_left(names: Sequence[str], piles: Sequence[Order]) -> Iterator[Probl
     """Warn of named piles whose last rows seem to be as they were filled in beforehand (T883)."""
     for at, first in left_as_filled(piles) if sum(map(len, piles)) <= MOST else ():
         found = say("从第{first}张到最后，每张票都画得一样，别的组却不是：可能是预先填好、没有录入的", first=first + 1)
-        yield warning("T883", names[at], found, say("对照这几张选票；录错的改正，没有错的不用改"))
+        yield warning("T883", names[at], found, CHECK_THESE_BALLOTS)

@@ -11,9 +11,9 @@ from tally.counting.pile_count import PileCount
 from tally.domain.election import Contest
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
+from tally.domain.remedies import CHECK_THE_TALLY_SHEET
 
 _TELLING = 4  # different figures, which two honest teams may share
-_COMPARE = say("对照签了字的计票单，改正抄错的数")
 
 
 def against_the_sum(
@@ -40,7 +40,7 @@ def _miscopied(parts: Sequence[PileCount], counted: Sequence[PileCount], contest
                     found = say(
                         "这里{name}是{noted}票，录入的是{typed}票", name=who.name, noted=noted.approve, typed=typed
                     )
-                    yield warning("T857", "、".join(pile.name for pile in (first, *rest)), found, _COMPARE)
+                    yield warning("T857", "、".join(pile.name for pile in (first, *rest)), found, CHECK_THE_TALLY_SHEET)
 
 
 def _is_of(pile: PileCount, team: str) -> bool:
@@ -59,7 +59,7 @@ def _written_in(teams: Sequence[PileCount], counted: Sequence[PileCount]) -> Ite
         holding = [pile for pile in teams if key in pile.count.write_ins]
         name = holding[0].count.spellings[key]
         found = say("这里{name}是{noted}票，录入的是{typed}票", name=name, noted=noted[key], typed=typed[key])
-        yield warning("T857", "、".join(pile.name for pile in holding), found, _COMPARE)
+        yield warning("T857", "、".join(pile.name for pile in holding), found, CHECK_THE_TALLY_SHEET)
 
 
 def _twice(teams: Sequence[PileCount]) -> Iterator[Problem]:

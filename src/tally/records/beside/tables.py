@@ -37,6 +37,7 @@ from tally.domain.legend import fold
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
+from tally.domain.remedies import CHECK_THESE_BALLOTS
 from tally.records.beside.no_entry import states_nothing
 from tally.sheets.grid import Grid
 from tally.sheets.workbook import open_workbook
@@ -75,7 +76,7 @@ def in_a_table(grid: Grid, election: Election, ruled: Collection[str], counted: 
         numbers = re.search("[号第]", note) and of_a_ballot(note)
         if (corrects or numbers) and {*re.findall(r"\d+", note)}.isdisjoint(ruled):
             found = say("这里写着“{note}”，计票时没有照它改", note=note.strip()[:50])
-            yield warning("T885", grid.place(), found, say("对照这几张选票；录错的改正，没有错的不用改"))
+            yield warning("T885", grid.place(), found, CHECK_THESE_BALLOTS)
     if any(map(_SPREAD.search, map(grid.texts.__getitem__, grid.texts.words))):
         yield from spread_notes(grid, piles(), election.contests, own=False)
     named = replace(grid, sheet=f"{called.sheet} {grid.sheet}")

@@ -14,13 +14,13 @@ from tally.counting.twice.same_approvals import Approvals, same_approvals
 from tally.domain.message import say
 from tally.domain.problem import Problem, place, warning
 from tally.domain.regex import regex
+from tally.domain.remedies import LOOK_FOR_THE_MISSING
 from tally.records.questions.at_stake import is_told
 
 _RANGE = regex(r"(?<![\d-])(\d{1,4})号?\s*[-—–~～至到_]+\s*(\d{1,4})(?![\d-])")
 _A_PILE = 10  # ballots
 _TELLING = 3  # different figures, which two honest teams may share
 _SET_ASIDE = 3  # ballots that a pile may lack of the range in its name
-_LOOK_FOR_THEM = say("对照选票查找漏录的票，核对实到人数和收回张数")
 
 
 def bundles(canvass: Canvass, said: Sequence[Problem], *, trial: bool) -> Iterator[Problem]:
@@ -91,7 +91,7 @@ def _with_a_gap(piles: Sequence[Pile]) -> Iterator[Problem]:
         for end, (first, _, pile) in zip((0, *(last for _, last, _ in ranges)), ranges, strict=False):
             if first > end + 1 and first % 100 != 1:
                 found = say("按名称，没有票号{numbers}：选票可能不全", numbers=f"{end + 1}—{first - 1}")
-                yield warning("T872", pile.name, found, _LOOK_FOR_THEM, "I1")
+                yield warning("T872", pile.name, found, LOOK_FOR_THE_MISSING, "I1")
 
 
 def _heap_missing(piles: Sequence[Pile]) -> Iterator[Problem]:
@@ -100,7 +100,7 @@ def _heap_missing(piles: Sequence[Pile]) -> Iterator[Problem]:
         rows = pile.numbers.size
         if 0 < 2 * rows < pile.count.ballots and 0 < len(lacking := gaps([pile.numbers], 1)) <= min(rows // 3, 2):
             found = say("各行的编号里没有{numbers}，一行是一摞票：选票可能不全", numbers=tuple(lacking))
-            yield warning("T872", pile.name, found, _LOOK_FOR_THEM, "I1")
+            yield warning("T872", pile.name, found, LOOK_FOR_THE_MISSING, "I1")
 
 
 def _running_totals(piles: Sequence[Pile]) -> Iterator[Problem]:

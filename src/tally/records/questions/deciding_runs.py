@@ -16,6 +16,7 @@ from tally.counting.slips.slid_column import slid_column
 from tally.domain.legend import Mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
+from tally.domain.remedies import CHECK_THESE_BALLOTS
 from tally.records.questions.at_stake import (
     concerned,
     is_told,
@@ -62,7 +63,7 @@ def _slides(result: ContestResult) -> Iterator[Problem]:
                 count=slide.mended,
                 names=names,
             )
-            yield warning("T888", pile.name, found, say("对照这几张选票；录错的改正，没有错的不用改"))
+            yield warning("T888", pile.name, found, CHECK_THESE_BALLOTS)
 
 
 def _of_contest(result: ContestResult) -> Iterator[Problem]:
@@ -95,7 +96,7 @@ def _of_contest(result: ContestResult) -> Iterator[Problem]:
             )
             if len(result.piles) == len(piles) == 2 and 3 * length >= marks.shape[1]:  # odd only beside the other
                 found = say("{found}（只有两摞，也可能错在 {other}）", found=found, other=piles[1 - run.pile][0])
-            yield warning("T888", where, found, say("对照这几张选票；录错的改正，没有错的不用改"))
+            yield warning("T888", where, found, CHECK_THESE_BALLOTS)
 
 
 def _leaps(result: ContestResult) -> Iterator[Problem]:

@@ -18,6 +18,7 @@ from tally.domain.ballot import Marks
 from tally.domain.legend import Mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
+from tally.domain.remedies import CHECK_THESE_BALLOTS
 from tally.records.questions.at_stake import decided_by, is_told, typed_singly, votes_of
 
 _SELDOM = 4  # cells of a column for each empty one, at least
@@ -63,7 +64,7 @@ def _cleared_in(pile: Pile, result: ContestResult) -> Iterator[Problem]:
                     name=people[who].name,
                     names=names,
                 )
-                yield warning("T888", pile.name, found, say("对照这几张选票；录错的改正，没有错的不用改"))
+                yield warning("T888", pile.name, found, CHECK_THESE_BALLOTS)
 
 
 def _stands_alone(marks: Marks, first: int, end: int) -> bool:

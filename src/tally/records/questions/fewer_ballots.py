@@ -13,6 +13,7 @@ from tally.counting.canvass import Canvass, ContestResult, Pile
 from tally.counting.seemingly_missing import numbers_left_out, typed_by_both
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, place, warning
+from tally.domain.remedies import LOOK_FOR_THE_MISSING
 from tally.folder.election import FILE
 from tally.records.questions.at_stake import concerned, decided_by, placed, votes_of
 from tally.rules.meeting import voted
@@ -41,9 +42,8 @@ def short_on_trial(canvass: Canvass) -> Iterator[Problem]:
             found = say("{office}有{entered}张，另一种选票却有{present}张", **figures)
         if numbers or result.collected < present:
             found = say("没有票号{numbers}；{more}", numbers=numbers, more=found) if numbers else found
-            remedy = say("对照选票查找漏录的票，核对实到人数和收回张数")
             own = (pile for pile in result.piles if numbers and _lacking(canvass, pile) == numbers)
-            yield warning("T872", next(own, result.piles[0]).name, found, remedy, "I1")
+            yield warning("T872", next(own, result.piles[0]).name, found, LOOK_FOR_THE_MISSING, "I1")
 
 
 def _lacking(canvass: Canvass, pile: Pile) -> tuple[str | Message, ...]:

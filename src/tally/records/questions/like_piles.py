@@ -24,6 +24,7 @@ from tally.counting.twice.rows_twice import COPY
 from tally.counting.twice.seldom_rows import is_seldom
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, warning
+from tally.domain.remedies import CHECK_THESE_BALLOTS
 from tally.records.questions.at_stake import A_MINORITY, is_told, typed_singly, votes_of, within_reach
 from tally.records.questions.team_twice import team_twice
 
@@ -32,7 +33,6 @@ _BEGUN = 3  # ballots of a pile for each one of a false start
 _SIZES = 4  # that differ among a pile's heaps
 _USUAL, _BEYOND = 2, 6  # heaps that any two teams share in a contest; none of 10,000 honest halls had six more
 _BOTH_SHEETS = say("对照两个组的纸质计票单；没有错的不用改")
-_LOOK_AGAIN = say("对照这几张选票；录错的改正，没有错的不用改")
 
 
 def like_piles(canvass: Canvass) -> Iterator[Problem]:
@@ -210,7 +210,7 @@ def _edited(result: ContestResult) -> Iterator[Problem]:
             "有一段票与 {first} 的依次相同（至多个别几张不同），很少这样巧：可能是另存以后没有改完",
             first=[*piles][first],
         )
-        yield warning(COPY, [*piles][second], found, _LOOK_AGAIN)
+        yield warning(COPY, [*piles][second], found, CHECK_THESE_BALLOTS)
 
 
 def _same_heaps(canvass: Canvass, result: ContestResult, of_sheets: dict[tuple[int, ...], str]) -> Iterator[Problem]:
@@ -227,7 +227,7 @@ def _same_heaps(canvass: Canvass, result: ContestResult, of_sheets: dict[tuple[i
             of_sheets.setdefault(tuple(sizes), name)
         if told and (first := known.setdefault(tuple(sizes), name)) != name:
             found = say("各行的张数与 {first} 的一行行相同：可能是另存以后没有改张数", first=first)
-            yield warning(COPY, name, found, _LOOK_AGAIN)
+            yield warning(COPY, name, found, CHECK_THESE_BALLOTS)
 
 
 def _same_rows(result: ContestResult, singly: Sequence[Pile]) -> Iterator[Problem]:
@@ -235,7 +235,7 @@ def _same_rows(result: ContestResult, singly: Sequence[Pile]) -> Iterator[Proble
     piles = {one.name: order_of(one.marks) for one in result.piles if one.marks is not None and one not in singly}
     for first, second in same_heaps([*piles.values()]):
         found = say("各行的符号与 {first} 的相同，张数至多两行不同：可能是另存以后只改了几格", first=[*piles][first])
-        yield warning(COPY, [*piles][second], found, _LOOK_AGAIN)
+        yield warning(COPY, [*piles][second], found, CHECK_THESE_BALLOTS)
 
 
 def _pasted(canvass: Canvass, result: ContestResult) -> Iterator[Problem]:
@@ -257,7 +257,7 @@ def _pasted(canvass: Canvass, result: ContestResult) -> Iterator[Problem]:
                 "第{second}张起的{count}张，与 {other} 第{first}张起的逐张相同，分过摞的票也很少这样巧：可能是粘贴的",
                 **where,
             )
-        yield warning(COPY, name, found, _LOOK_AGAIN)
+        yield warning(COPY, name, found, CHECK_THESE_BALLOTS)
 
 
 def _same_in_all(results: Sequence[ContestResult], named: set[str]) -> Iterator[Problem]:
@@ -273,7 +273,7 @@ def _same_in_all(results: Sequence[ContestResult], named: set[str]) -> Iterator[
                 "各种画法都与 {first} 的依次相同，每种选票至多两处张数不同：可能是另存以后只改了几格",
                 first=first[0].name,
             )
-            yield warning(COPY, second[0].name, found, _LOOK_AGAIN)
+            yield warning(COPY, second[0].name, found, CHECK_THESE_BALLOTS)
 
 
 def _shared(one: Pile, other: Pile) -> int:
@@ -291,7 +291,7 @@ def _column_again(results: Sequence[ContestResult]) -> Iterator[Problem]:
         for first, second, who in columns_again([*piles.values()]):
             name = result.contest.candidates[who].name
             found = say("{name}的一列，与 {first} 的一列逐张相同，不像巧合", name=name, first=[*piles][first])
-            yield warning(COPY, [*piles][second], found, _LOOK_AGAIN)
+            yield warning(COPY, [*piles][second], found, CHECK_THESE_BALLOTS)
 
 
 def _without_its_crosses(piles: Sequence[Pile]) -> Iterator[Problem]:

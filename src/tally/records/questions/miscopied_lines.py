@@ -14,6 +14,7 @@ from tally.counting.canvass import Canvass, ContestResult, Pile
 from tally.domain.count import Count
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, warning
+from tally.domain.remedies import CHECK_THE_TALLY_SHEET
 from tally.records.questions.at_stake import decided_by, is_told, unused_votes, votes_of
 
 _TELLING = 5  # votes; fewer are missing from most sheets
@@ -41,7 +42,7 @@ def surely_reversed(result: ContestResult, whole: Count, pile: Pile) -> Iterator
                 more=more,
                 names=names,
             )
-            yield warning("T880", pile.name, found, say("对照签了字的计票单，改正抄错的数"))
+            yield warning("T880", pile.name, found, CHECK_THE_TALLY_SHEET)
 
 
 def perhaps_miscopied(canvass: Canvass, result: ContestResult, said: Sequence[Problem]) -> Iterator[Message]:

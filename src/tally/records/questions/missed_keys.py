@@ -12,8 +12,8 @@ from tally.counting.slips.one_key_short import TELLING
 from tally.counting.slips.why_withheld import Why, Withheld
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, warning
+from tally.domain.remedies import CHECK_THE_SIGNS
 from tally.records.questions.at_stake import Votes, concerned, is_told, votes_of
-from tally.records.questions.withheld_approvals import LOOK_AGAIN
 
 _BOTH_WAYS = (Why.KEY_MISSED, Why.ONLY_SO)
 
@@ -69,4 +69,4 @@ def _asked(
     if names := tuple(sorted({name for other in readings for name in concerned(result, votes, other)})):
         numbers = in_short([*dict.fromkeys(one.number for one in ballots)])
         found = say("票号{numbers}：{what}；这关系到{names}是否当选", numbers=numbers, what=what, names=names)
-        yield warning("T888", pile.name, found, LOOK_AGAIN)
+        yield warning("T888", pile.name, found, CHECK_THE_SIGNS)

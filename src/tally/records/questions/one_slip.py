@@ -11,14 +11,22 @@ from dataclasses import replace
 
 from tally.counting.canvass import Canvass, ContestResult, Pile
 from tally.domain.problem import Problem, Severity, place
+from tally.domain.remedies import (
+    CHECK_THE_COLUMNS,
+    CHECK_THE_KEYS,
+    CHECK_THE_PILE,
+    CHECK_THE_SIGNS,
+    CHECK_THE_TALLY_SHEET,
+    CHECK_THESE_BALLOTS,
+)
 from tally.records.questions.at_stake import SLIPS
-from tally.records.questions.withheld_approvals import LOOK_AGAIN
 from tally.sheets.table import addressed
 
 _LEADING = ("T876", "T881", "T883", "T880")  # from what says most of a slip to what says least
-_OF_COLUMNS = "抽几张票对照表头和这几列"
 # Other remedies name other causes: a setting, a ruling, a file.
-_LOOK_AT_THE_BALLOTS = ("对照这几张选票", "抽几张票对照", LOOK_AGAIN.template, "对照签了字的计票单")
+_AT_THE_PAPERS = (
+    CHECK_THESE_BALLOTS, CHECK_THE_SIGNS, CHECK_THE_COLUMNS, CHECK_THE_PILE, CHECK_THE_KEYS, CHECK_THE_TALLY_SHEET,
+)  # fmt: skip
 
 
 def is_of(problem: Problem, result: ContestResult) -> bool:
@@ -62,19 +70,18 @@ def _rank(problem: Problem) -> tuple[bool, bool, int]:
     """Put first what names cells, but for a run in one column: columns that changed places leave one too."""
     cell = addressed(problem.place)
     a_run = problem.code == "T883" and cell is not None and cell[1] is not None
-    of_columns = problem.remedy.template.startswith(_OF_COLUMNS)
-    return not (cell or of_columns), a_run, _LEADING.index(problem.code)
+    return not (cell or problem.remedy == CHECK_THE_COLUMNS), a_run, _LEADING.index(problem.code)
 
 
 def _is_a_trace(problem: Problem) -> bool:
     of_marks = problem.severity is Severity.WARNING and problem.code in (*_LEADING, "T888") and not problem.traces
-    return of_marks and problem.remedy.template.startswith(_LOOK_AT_THE_BALLOTS)
+    return of_marks and problem.remedy in _AT_THE_PAPERS
 
 
 def _is_a_slip_too(problem: Problem, lead: Problem, result: ContestResult) -> bool:
     """Whether a warning is of the lead's own cause, or points at cells or ballots of another pile: no comparison of
     piles finds those."""
-    points = addressed(problem.place) or problem.remedy == LOOK_AGAIN
+    points = addressed(problem.place) or problem.remedy == CHECK_THE_SIGNS
     beside = any(_lies_in(problem, pile, result) and _lies_in(lead, pile, result) for pile in result.piles)
     return bool(points and not beside) or (problem.code, problem.remedy) == (lead.code, lead.remedy)
 

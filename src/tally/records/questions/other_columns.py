@@ -16,6 +16,7 @@ from tally.domain.count import Count
 from tally.domain.legend import Mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, place, warning
+from tally.domain.remedies import CHECK_THE_COLUMNS
 from tally.records.questions.at_stake import concerned, is_told, typed_singly, votes_of, within_reach
 
 
@@ -58,7 +59,7 @@ def _of_contest(result: ContestResult, whole: Count, singly: Sequence[Pile]) -> 
             )
             if rows:
                 found = say("第{first}至{last}张里，{found}", first=rows.start + 1, last=rows.stop, found=found)
-            remedy = say("抽几张票对照表头和这几列；错位的，把列改正后重新计票；没有错的，不用改")
+            remedy = CHECK_THE_COLUMNS
             if rival:
                 remedy = say("错的也可能是 {other}，两份都要对。{remedy}", other=rival.name, remedy=remedy)
             yield warning("T880", pile.name, found, remedy)

@@ -21,6 +21,7 @@ from tally.domain.count import Count
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
+from tally.domain.remedies import CHECK_THE_PILE, CHECK_THE_TALLY_SHEET
 from tally.records.questions.at_stake import (
     Votes,
     concerned,
@@ -39,7 +40,6 @@ _WORTH_A_LOOK = 50  # once in so many
 _A_PILE = 5  # ballots
 _LAID_ASIDE = regex("无效|废|[超多]选|弃权|空白|存疑|问题|记号|剔")
 _TOLD = ("T880", "T881", "T883", "T322")
-_REMEDY = say("抽几张票对照这一摞的表头和各列（只有两摞的都看）；录错的改正；另一个票箱、先分过类再分组的，不用改")
 
 
 def unlike_piles(canvass: Canvass) -> Iterator[Problem]:
@@ -120,7 +120,7 @@ def _approvals(
                 elsewhere=votes[who] - apart[who],
                 names=names,
             )
-            yield warning("T880", pile.name, found, _REMEDY)
+            yield warning("T880", pile.name, found, CHECK_THE_PILE)
 
 
 def _likelier(votes: Votes, here: Votes, who: int | str, own: int, others: int) -> list[int | str]:
@@ -147,7 +147,7 @@ def _overvotes(result: ContestResult, whole: Count, pile: Pile) -> Iterator[Prob
     odd = many and is_beyond_chance(here, pile.count.ballots, everywhere, whole.ballots, len(result.piles))
     if odd and (names := within_reach(result, votes_of(whole), here)):
         found = say("{found}，不像巧合；这关系到{names}是否当选", found=found, names=names)
-        yield warning("T880", pile.name, found, _REMEDY)
+        yield warning("T880", pile.name, found, CHECK_THE_PILE)
 
 
 def _has_crosses(count: Count) -> bool:
@@ -182,7 +182,7 @@ def _abstentions(result: ContestResult, whole: Count, pile: Pile, likes: Mapping
                 count=here.abstain,
                 names=names,
             )
-            yield warning("T880", pile.name, found, _REMEDY)
+            yield warning("T880", pile.name, found, CHECK_THE_PILE)
 
 
 def _undervotes(result: ContestResult, whole: Count, pile: Pile) -> Iterator[Problem]:
@@ -209,7 +209,7 @@ def _undervotes(result: ContestResult, whole: Count, pile: Pile) -> Iterator[Pro
             elsewhere=everywhere - unused,
             names=names,
         )
-        yield warning("T880", pile.name, found, _REMEDY)
+        yield warning("T880", pile.name, found, CHECK_THE_PILE)
 
 
 def _line_of_a_neighbour(result: ContestResult, whole: Count, pile: Pile) -> Iterator[Problem]:
@@ -227,7 +227,7 @@ def _line_of_a_neighbour(result: ContestResult, whole: Count, pile: Pile) -> Ite
                 people=tuple(result.contest.candidates[at].name for at in pair),
                 names=names,
             )
-            yield warning("T880", pile.name, found, say("对照签了字的计票单，改正抄错的数"))
+            yield warning("T880", pile.name, found, CHECK_THE_TALLY_SHEET)
 
 
 def _all_void(result: ContestResult, whole: Count, pile: Pile) -> Iterator[Problem]:

@@ -9,6 +9,7 @@ from itertools import islice, pairwise
 from tally.counting.canvass import Canvass, ContestResult, Pile
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
+from tally.domain.remedies import CHECK_THE_TALLY_SHEET
 from tally.records.questions.at_stake import Votes, concerned, decided_by, is_told, votes_of, within_reach
 
 _A_HEAP, _SELDOM = 8, 14  # ballots, and one in so many
@@ -67,7 +68,7 @@ def _swapped(result: ContestResult, votes: Votes, sheet: Pile) -> Iterator[Probl
         odd = own.abstain > max(own.approve, _FAR_MORE * max(others, default=own.abstain))
         if odd and (names := decided_by(result, votes, Counter({at: own.abstain - own.approve}), singly=True)):
             found = say("有一人的弃权比别人多得多，像是与赞成抄反了；这关系到{names}是否当选", names=names)
-            yield warning("T888", sheet.name, found, say("对照签了字的计票单，改正抄错的数"))
+            yield warning("T888", sheet.name, found, CHECK_THE_TALLY_SHEET)
 
 
 def _line_again(result: ContestResult, votes: Votes, sheet: Pile) -> Iterator[Problem]:
@@ -88,4 +89,4 @@ def _line_again(result: ContestResult, votes: Votes, sheet: Pile) -> Iterator[Pr
                     people=tuple(people[at].name for at in pair),
                     names=names,
                 )
-                yield warning("T888", sheet.name, found, say("对照签了字的计票单，改正抄错的数"))
+                yield warning("T888", sheet.name, found, CHECK_THE_TALLY_SHEET)

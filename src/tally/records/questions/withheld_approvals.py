@@ -12,6 +12,7 @@ from tally.counting.canvass import Canvass, ContestResult
 from tally.counting.slips.why_withheld import Why
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, place, warning
+from tally.domain.remedies import CHECK_THE_SIGNS
 from tally.records.questions.at_stake import (
     Votes,
     approvals_left_out,
@@ -40,7 +41,6 @@ _EACH_BY_ITSELF = (
 )
 _OF_NAMES = (Why.UNSIGNED, Why.ONE_TOO_MANY, Why.UNOPPOSED, Why.GAINSAID, Why.BUT_FOR_A_CROSS)
 _HARDLY = 20  # one ballot in so many
-LOOK_AGAIN = say("再看原票：符号漏录、录错的改正；与原票相同的，不用改")
 _WITHHELD = {
     Why.VOIDED: (
         say("按整票无效计，录入的符号却没有超选"),
@@ -54,7 +54,7 @@ _WITHHELD = {
         say("只裁定了整张票有效，存疑的格没有算作赞成"),
         say("认定那一格是赞成的，另写一条裁定，写明是哪一列（候选人，或另选他人1）；不是的，不用改"),
     ),
-    Why.UNTYPED: (say("只有不赞成，其余各格都按弃权计"), LOOK_AGAIN),
+    Why.UNTYPED: (say("只有不赞成，其余各格都按弃权计"), CHECK_THE_SIGNS),
     Why.UNOPPOSED: (
         say("票上一个不赞成也没有，另选的人没有算作赞成"),
         say(
@@ -66,23 +66,26 @@ _WITHHELD = {
         say("另选他人只有姓名、没有符号，没有算作赞成"),
         say("再看原票：符号漏录的补上；票上就没有画的，核对 writein_unmarked 是不是照大会通过的选举办法抄的"),
     ),
-    Why.ONE_TOO_MANY: (say("已经选满，另选他人只有姓名、没有符号，按有效票计；画了符号的就是超选"), LOOK_AGAIN),
-    Why.BUT_FOR_A_CROSS: (say("已经选满，另选他人的符号不是赞成，按有效票计；是赞成的就是超选"), LOOK_AGAIN),
-    Why.GAINSAID: (say("另选他人的符号不是赞成，没有算作赞成"), LOOK_AGAIN),
+    Why.ONE_TOO_MANY: (say("已经选满，另选他人只有姓名、没有符号，按有效票计；画了符号的就是超选"), CHECK_THE_SIGNS),
+    Why.BUT_FOR_A_CROSS: (say("已经选满，另选他人的符号不是赞成，按有效票计；是赞成的就是超选"), CHECK_THE_SIGNS),
+    Why.GAINSAID: (say("另选他人的符号不是赞成，没有算作赞成"), CHECK_THE_SIGNS),
     Why.PRINTED: (
         say("另选的是票上已印的姓名，没有另外计票：可能是同名的另一个人"),
         say("是另一个人的，在姓名后面的括号里写明是哪一位，再计票"),
     ),
-    Why.DRAGGED: (say("同一人一连都是不赞成或都空着，不像巧合：可能是拖下来的"), LOOK_AGAIN),
-    Why.UNWRITTEN: (say("同一摞里别的票常另选同一个人，这一段却一张也没有，不像巧合：可能漏录了另选他人"), LOOK_AGAIN),
-    Why.ALL_VOID: (say("都因同一个原因无效，多得少见，或连在一起：可能是拖下来的"), LOOK_AGAIN),
-    Why.VOID_HEAP: (say("一行几张票都按整票无效计：可能只是其中一张无效"), LOOK_AGAIN),
-    Why.BUNCHED: (say("超选的或全不赞成的票集中在这一段，不像巧合：可能有一列是拖下来的，或错了行"), LOOK_AGAIN),
-    Why.SKIPPED: (say("别的票多是填满的，这几张却有空着的格，按弃权计：可能是漏录的"), LOOK_AGAIN),
-    Why.MISREAD: (say("这几行与其余的票大不相同：可能录反了符号、录成了划掉的人，或整行错了一列"), LOOK_AGAIN),
-    Why.CIRCLED: (say("○按选举办法是弃权，这一摞只有一个人有○：可能是把赞成录成了○"), LOOK_AGAIN),
-    Why.CALLED_VALID: (say("录在“有效票”里，却选得过多，按无效票计：可能有一格录错了"), LOOK_AGAIN),
-    Why.PULLED_UP: (say("多选了一人，那一列的最后一格又空着：可能删去过一格，下面的都错上了一行"), LOOK_AGAIN),
+    Why.DRAGGED: (say("同一人一连都是不赞成或都空着，不像巧合：可能是拖下来的"), CHECK_THE_SIGNS),
+    Why.UNWRITTEN: (
+        say("同一摞里别的票常另选同一个人，这一段却一张也没有，不像巧合：可能漏录了另选他人"),
+        CHECK_THE_SIGNS,
+    ),
+    Why.ALL_VOID: (say("都因同一个原因无效，多得少见，或连在一起：可能是拖下来的"), CHECK_THE_SIGNS),
+    Why.VOID_HEAP: (say("一行几张票都按整票无效计：可能只是其中一张无效"), CHECK_THE_SIGNS),
+    Why.BUNCHED: (say("超选的或全不赞成的票集中在这一段，不像巧合：可能有一列是拖下来的，或错了行"), CHECK_THE_SIGNS),
+    Why.SKIPPED: (say("别的票多是填满的，这几张却有空着的格，按弃权计：可能是漏录的"), CHECK_THE_SIGNS),
+    Why.MISREAD: (say("这几行与其余的票大不相同：可能录反了符号、录成了划掉的人，或整行错了一列"), CHECK_THE_SIGNS),
+    Why.CIRCLED: (say("○按选举办法是弃权，这一摞只有一个人有○：可能是把赞成录成了○"), CHECK_THE_SIGNS),
+    Why.CALLED_VALID: (say("录在“有效票”里，却选得过多，按无效票计：可能有一格录错了"), CHECK_THE_SIGNS),
+    Why.PULLED_UP: (say("多选了一人，那一列的最后一格又空着：可能删去过一格，下面的都错上了一行"), CHECK_THE_SIGNS),
     Why.SPOILT: (
         say("按整票无效计，另一种选票的这几个票号也无效：可能是复制工作表时留下的"),
         say("两种选票都再看原票：有效的，清空整票无效一格；确是无效的，不用改"),
@@ -93,7 +96,9 @@ _WITHHELD = {
     ),
 }
 # Where a sign abstains, such cells need not be empty.
-_IN_INK = _WITHHELD | {Why.SKIPPED: (say("这几张有按弃权计的格，填法与别的票不同：可能是漏录、录错的"), LOOK_AGAIN)}
+_IN_INK = _WITHHELD | {
+    Why.SKIPPED: (say("这几张有按弃权计的格，填法与别的票不同：可能是漏录、录错的"), CHECK_THE_SIGNS)
+}
 
 
 def withheld_approvals(canvass: Canvass) -> Iterator[Problem]:
@@ -141,7 +146,7 @@ def short_ballots(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Problem
                 )
                 numbers = in_short([*dict.fromkeys(one.number for one in short if who in one.people)])
                 found = say("票号{numbers}：{what}；这关系到{names}是否当选", numbers=numbers, what=what, names=names)
-                yield warning("T888", pile.name, found, LOOK_AGAIN)
+                yield warning("T888", pile.name, found, CHECK_THE_SIGNS)
                 break
 
 
@@ -174,7 +179,7 @@ def lone_abstentions(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Prob
                     names=names,
                 )
                 most = max((pile.count.candidates[at].abstain, pile.name) for pile in result.piles)
-                yield warning("T888", most[1], found, LOOK_AGAIN)
+                yield warning("T888", most[1], found, CHECK_THE_SIGNS)
 
 
 def _spoilt_on_both(canvass: Canvass, result: ContestResult) -> bool:

@@ -14,10 +14,10 @@ from tally.domain.election import Contest
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
+from tally.domain.remedies import CHECK_THESE_BALLOTS
 from tally.names.normalise import find_person, name_key
 from tally.sheets.grid import Grid, Rows
 
-LOOK_THEM_UP = say("对照这几张选票；录错的改正，没有错的不用改")
 _NUMBERED = regex(r"(?<!\d)(\d{1,2})[.．、号 ]?([^\d.．、号 ]\D{0,30})")
 _SELDOM = 5  # cases for each odd one; more odd ones are the typist's way
 _NAMED, _MOST = 3, 10_000  # cells; rows
@@ -43,7 +43,7 @@ def misnumbered(
     if len({*usual.values()}) == len(usual) > 2 and 0 < _SELDOM * len(odd) <= len(rows):
         shown = tuple(grid.address(*cell) for cell in odd[:_NAMED])
         found = say("有{count}格的姓名与前面的编号不是同一个人，已按姓名计：{cells}", count=len(odd), cells=shown)
-        yield warning("T885", grid.place(), found, LOOK_THEM_UP)
+        yield warning("T885", grid.place(), found, CHECK_THESE_BALLOTS)
 
 
 def _count_up(cells: Iterable[Sequence[tuple[int, int]]]) -> bool:
@@ -71,7 +71,7 @@ def gaps(grid: Grid, rows: Rows, columns: Sequence[int]) -> Iterator[Problem]:
         at = np.argwhere(holes.T).tolist()
         cells = tuple(grid.address(int(rows[row]), columns[column]) for row, column in at[:_NAMED])
         found = say("有{count}处空着一格，后面又有姓名，可能漏了一个人：{cells}", count=len(at), cells=cells)
-        yield warning("T885", grid.place(), found, LOOK_THEM_UP)
+        yield warning("T885", grid.place(), found, CHECK_THESE_BALLOTS)
 
 
 def approved_unnamed(grid: Grid, contest: Contest, named: Container[int]) -> Iterator[Problem]:
@@ -100,4 +100,4 @@ def strayed(grid: Grid, rows: Rows, number: int) -> Iterator[Problem]:
     numbers = [grid.texts[code].strip() for code in codes[stretches > 1].tolist() if code]
     if 0 < _SELDOM * len(numbers) <= len(codes) < len(rows) - len(numbers):
         found = say("票号{numbers}的各行不在一处，已合成一张票；可能有一行写错了票号", numbers=in_short(numbers))
-        yield warning("T885", grid.place(), found, LOOK_THEM_UP)
+        yield warning("T885", grid.place(), found, CHECK_THESE_BALLOTS)

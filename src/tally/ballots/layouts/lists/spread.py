@@ -26,13 +26,14 @@ from tally.ballots.layouts.layout import (
 )
 from tally.ballots.layouts.lists.figures_before import figures_before_names
 from tally.ballots.layouts.lists.listed_names import ABSTAINED, WRITTEN_IN, Said, read_names
-from tally.ballots.layouts.lists.named_amiss import LOOK_THEM_UP, approved_unnamed, blank_in_words, gaps, misnumbered
+from tally.ballots.layouts.lists.named_amiss import approved_unnamed, blank_in_words, gaps, misnumbered
 from tally.ballots.remarks import BLANK_BALLOT, says_blank
 from tally.ballots.suspicion import each, suspicious
 from tally.domain.election import Contest
 from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, info, warning
+from tally.domain.remedies import CHECK_THESE_BALLOTS
 from tally.names.normalise import name_key
 from tally.sheets.grid import Grid, Rows
 
@@ -173,7 +174,7 @@ def _named_twice(grid: Grid, cells: Sequence[tuple[int, int, int]], contest: Con
         return []
     shown = tuple(f"{grid.address(row, column)} {contest.candidates[who].name}" for row, column, who in cells[:3])
     found = say("有{count}处同一个姓名写了两遍，只算一次：{cells}", count=len(cells), cells=shown)
-    return [warning("T885", grid.place(), found, LOOK_THEM_UP)]
+    return [warning("T885", grid.place(), found, CHECK_THESE_BALLOTS)]
 
 
 def _nameless(grid: Grid, rows: Rows, lists: Lists) -> tuple[Flags, list[Problem]]:

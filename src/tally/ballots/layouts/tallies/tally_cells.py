@@ -11,6 +11,7 @@ from tally.ballots.layouts.tallies.tally_blocks import FIGURES, Block
 from tally.ballots.remarks import NOTHING
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, error, warning
+from tally.domain.remedies import CHECK_THE_TALLY_SHEET
 from tally.sheets.grid import Grid
 from tally.sheets.looks.misleading import REFUSED, misleading
 
@@ -77,7 +78,7 @@ def more_void_below(grid: Grid, block: Block, void: int) -> Iterator[Problem]:
         both = all(len(one) == 2 and number_said(one[0], "invalid") == "" for one in (above, texts))
         if both and above[1] == str(void) and texts[1].isdecimal() and int(texts[1][:9]) > void:
             found = say("表里写着“{text}”，录入的票里有{count}张无效", text="".join(texts)[:20], count=void)
-            yield warning("T857", grid.place(row), found, say("对照签了字的计票单，改正抄错的数"))
+            yield warning("T857", grid.place(row), found, CHECK_THE_TALLY_SHEET)
 
 
 def _of_all_teams(texts: Sequence[str], first: int, block: Block) -> int:

@@ -29,6 +29,7 @@ from tally.domain.legend import read_mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, info, place, warning
 from tally.domain.regex import regex
+from tally.domain.remedies import CHECK_THE_TALLY_SHEET
 from tally.names.normalise import find_person
 from tally.sheets.grid import Grid
 
@@ -238,7 +239,7 @@ def _other_sum(grid: Grid, block: Block) -> list[Problem]:
             near = -added <= 20 * (figure - added) <= (3 if candidates is None else 1) * added
             if figure != added and (of_others or near) and not grid.formulas:
                 found = say("合计写的是{told}，上面各人的赞成票加起来是{total}", told=figure, total=added)
-                return [warning("T857", grid.place(row, column), found, say("对照签了字的计票单，改正抄错的数"))]
+                return [warning("T857", grid.place(row, column), found, CHECK_THE_TALLY_SHEET)]
             break
         if candidates is None and WRITE_INS.fullmatch(folded(called(grid, block, row))):
             candidates = added

@@ -30,6 +30,7 @@ from tally.domain.election import Contest
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, error, errors_among, info, warning
 from tally.domain.regex import regex
+from tally.domain.remedies import CHECK_THE_TALLY_SHEET
 from tally.names.namesakes import written_in
 from tally.names.normalise import find_person, name_key
 from tally.names.titles import is_likely_name
@@ -140,8 +141,7 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
                 problems.append(replace(_person(grid, row, columns["person"], unsure), remedy=remedy))
             elif key in written:
                 again = say("“{name}”在另选他人里有两行，票数已加在一起", name=text)
-                remedy = say("对照签了字的计票单，改正抄错的数")
-                problems.append(warning("T885", grid.place(row, columns["person"]), again, remedy))
+                problems.append(warning("T885", grid.place(row, columns["person"]), again, CHECK_THE_TALLY_SHEET))
             problems += more_figures(alone, head, row, columns, numbers, totals.get("valid", 0)) if alone else ()
             written[key] = written.get(key, 0) + numbers.get("approve", 0)
             places[key, f"approve {row}" if key in spellings else "approve"] = grid.place(row, columns["approve"])

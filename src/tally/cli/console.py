@@ -36,6 +36,7 @@ from tally.domain.problem import (
     place,
     shared_place,
 )
+from tally.domain.upset_totals import totals_under_their_slips
 
 
 def _of_the_line(context: typer.Context, value: str) -> str:
@@ -115,8 +116,8 @@ class Console:
             Severity.WARNING: not self.quiet,
             Severity.INFO: self.verbose or (remarks and not self.quiet),
         }
-        said = problems if self.verbose else leading(problems)
-        for cause in causes(problem for problem in said if shown[problem.severity]):
+        said = [one for one in (problems if self.verbose else leading(problems)) if shown[one.severity]]
+        for cause in causes(said if self.verbose else totals_under_their_slips(said)):
             files = remarks and len({problem.place.partition(" › ")[0] for problem in cause.listed}) > 1
             sys.stderr.write(self._lines(cause, files=files))
 

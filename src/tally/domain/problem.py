@@ -95,9 +95,9 @@ class Cause:
 
     @property
     def remedy(self) -> Message:
-        """Return what to do; if this is no fault, its traces are of another."""
+        """Return what to do; if this is no fault, its traces are of another. A refusal must be mended anyway."""
         then = say("{remedy}。这里没有错的，再查“由此而来”的各处", remedy=self.first.remedy)
-        return then if self.traces else self.first.remedy
+        return then if self.traces and self.first.severity is not Severity.ERROR else self.first.remedy
 
     @property
     def listed(self) -> tuple[Problem, ...]:

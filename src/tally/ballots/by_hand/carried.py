@@ -17,6 +17,7 @@ from tally.domain.election import Contest
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
+from tally.domain.remedies import CHECK_THE_TOTAL
 
 _BROUGHT, _CARRIED = regex("承?[前上]一?页|(上页|前页)?结转"), regex("^[承过].页|结转")
 
@@ -60,7 +61,7 @@ def loose_ends(ends: Sequence[Noted], piles: Sequence[Tallied], contest: Contest
             found = say(
                 "这里{name}是{noted}票，到 {page} 为止录入的是{typed}票", typed=int(one.figures[at] - off[at]), **said
             )
-            yield warning("T857", one.place, found, say("对照选票，查找漏录、多录或录错的票；是合计错了的，改正它"))
+            yield warning("T857", one.place, found, CHECK_THE_TOTAL)
         else:
             yield _no_such_page(one)
     for one in (one for one in ends if one not in brought):

@@ -41,6 +41,7 @@ from tally.domain.legend import Mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
+from tally.domain.remedies import CHECK_THE_TOTAL
 from tally.sheets.annotations import is_total
 from tally.sheets.grid import Grid
 
@@ -133,7 +134,7 @@ def _otherwise(noted: Noted, readings: Sequence[tuple[str, Figures]], contest: C
     found = say("这里{name}是{noted}票，录入的是{typed}票", **figures)
     if kind == "oppose":
         found = say("这里{name}不赞成的是{noted}票，录入的是{typed}票", **figures)
-    remedy = say("对照选票，查找漏录、多录或录错的票；是合计错了的，改正它")
+    remedy = CHECK_THE_TOTAL
     if kind == "approve" and 4 * sum(noted.figures) < 3 * typed.sum():
         remedy = say(
             "这些数没有加进得票：是另一摞票的，移到另一个文件，一起计票；是这些票的合计的，对照选票查找多录、录错的票"

@@ -13,6 +13,7 @@ from tally.domain.ballot import Choice
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
+from tally.domain.remedies import CHECK_THE_TOTAL
 from tally.sheets.grid import Grid
 
 _BELOW = 8  # rows
@@ -39,8 +40,10 @@ def write_in_total(grid: Grid, piles: Sequence[Pile]) -> Iterator[Problem]:
             )
             if max(noted.values()) > len(batch.write_ins) or sum(noted.values()) < max(votes.values(), default=0):
                 said = {"name": WRITE_IN, "noted": max(noted.values()), "typed": votes.total()}
-                remedy = say("对照选票，查找漏录、多录或录错的票；是合计错了的，改正它")
                 yield warning(
-                    "T857", grid.place(row, min(noted)), say("这里{name}是{noted}票，录入的是{typed}票", **said), remedy
+                    "T857",
+                    grid.place(row, min(noted)),
+                    say("这里{name}是{noted}票，录入的是{typed}票", **said),
+                    CHECK_THE_TOTAL,
                 )
                 return

@@ -10,7 +10,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
 from tally.counting.canvass import Canvass, ContestResult, Pile
-from tally.domain.problem import Problem, Severity, place
+from tally.domain.problem import FEW, Problem, Severity, place
 from tally.domain.remedies import (
     CHECK_THE_COLUMNS,
     CHECK_THE_KEYS,
@@ -60,6 +60,8 @@ def under_their_slips(canvass: Canvass, problems: Iterable[Problem]) -> list[Pro
         if not leads:
             continue
         lead = min(leads, key=_rank)
+        if lead.code == "T880":
+            lead = next((one for one in said if _leaves_a_stretch(one) and one.place.startswith(lead.place)), lead)
         traces = [one for one in own if one is not lead and not _is_a_slip_too(one, lead, result)]
         traces += _overvotes_in(lead, result, said)
         said = [replace(one, traces=tuple(traces)) if one is lead else one for one in said if one not in traces]
@@ -71,6 +73,12 @@ def _rank(problem: Problem) -> tuple[bool, bool, int]:
     cell = addressed(problem.place)
     a_run = problem.code == "T883" and cell is not None and cell[1] is not None
     return not (cell or problem.remedy == CHECK_THE_COLUMNS), a_run, _LEADING.index(problem.code)
+
+
+def _leaves_a_stretch(problem: Problem) -> bool:
+    """Whether so many rows were not typed that they make their part of the pile unlike the rest."""
+    count = problem.found.values.get("count")
+    return problem.code == "T684" and isinstance(count, int) and count >= FEW
 
 
 def _is_a_trace(problem: Problem) -> bool:

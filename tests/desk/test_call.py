@@ -25,3 +25,15 @@ def test_a_cell_that_nobody_read_is_no_abstention(page: Any, start: Callable[...
     ballots = desk.typed(desk.election().contests[0], "甲").ballots
     signs = ["".join(sign or "_" for sign in ballot.signs) for ballot in ballots.values()]
     assert signs == ["○○×××××××", "○○○○○○○××", "○________"]
+
+
+def test_an_enter_too_many_answers_nothing(page: Any, start: Callable[..., Started], congress: Path) -> None:
+    page.goto(start(congress).addresses["call"]["committee"])
+    type_ballot(page, 1, ["Enter", "Enter", *"1234567", "Enter", "2", "Enter"])
+    type_ballot(page, 2, ["Enter", "*", "2", "Enter"])  # all nine are against
+    for key in ("1", "Enter", "5"):  # no answer to the question, and not to be lost either
+        press(page, key)
+    page.get_by_text("“Enter 5”按得不对").wait_for()
+    desk = Desk(congress)
+    ballots = desk.typed(desk.election().contests[0], "甲").ballots
+    assert ["".join(ballot.signs) for ballot in ballots.values()] == ["○○○○○○○××", "×××××××××"]

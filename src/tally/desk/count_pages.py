@@ -90,7 +90,7 @@ class CountPages:
         differing = [(contest, number) for contest in double for number in self.desk.differing(contest)]
         if not differing:
             both = [len(self.desk.both(contest)) for contest in double]
-            missing = [(contest, typist, numbers) for contest in double
+            missing = [(contest, typist, numbers) for contest in (election.contests if double else ())
                        for typist, numbers in self.desk.missing(contest).items() if numbers]  # fmt: skip
             return self.pages.show("agree.html", double=double, both=sum(both), missing=missing, roles=ROLE_OF)
         contest, number = differing[0]

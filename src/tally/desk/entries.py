@@ -82,8 +82,8 @@ class Entries:
     """Of settled ballots, by their own lines: which lines of the two typists they were settled between."""
     written_in: Signs | None = None
     """The signs of the last lines. Typists press what a mark means: under other `signs` it means the same."""
-    reordered: frozenset[int] = frozenset()
-    """The lines that were typed before the candidates got the order of `form`, here or on another computer."""
+    typed_on: Mapping[int, Form | None] = field(default_factory=dict)
+    """By line, the form that the screen showed; None where another computer showed one that is not known here."""
     left_blank: frozenset[int] = frozenset()
     """The lines that may have an empty space, typed while that meant something else than under the `signs` of now."""
     shared: frozenset[int] = frozenset()
@@ -135,15 +135,15 @@ class Entries:
 
     def in_another_order(self, form: Form) -> list[int]:
         """Return the numbers of the ballots that were typed while the screen had the candidates in another order."""
-        other = self.form is not None and self.form.candidates != form.candidates
-        return sorted(number for number, line in self.lines.items() if other or line in self.reordered)
+        shown = ((number, self.typed_on[line]) for number, line in self.lines.items())
+        return sorted(number for number, then in shown if then is None or then.candidates != form.candidates)
 
     def typed_otherwise(self, slip: str) -> dict[str, bool]:
         """Return what a ballot's line must say in another file, whose own forms do not tell it."""
-        line = self.lines.get(self.slips.get(slip, 0))
-        return {
-            key: True for key, some in (("reordered", self.reordered), ("left_blank", self.left_blank)) if line in some
-        }
+        line = self.lines.get(self.slips.get(slip, 0), 0)
+        then = self.typed_on.get(line, self.form)
+        reordered = then is None or self.form is None or then.candidates != self.form.candidates
+        return {key: True for key, so in (("reordered", reordered), ("left_blank", line in self.left_blank)) if so}
 
     def is_copy_of(self, other: Entries) -> bool:
         """Whether some of these ballots are another typist's: no two pages give a ballot the same mark."""
@@ -172,7 +172,7 @@ class Entries:
         parsed = [_parsed(text) for text in texts]
         ballots, lines, slips = dict(self.ballots), dict(self.lines), dict(self.slips)
         form, latest, problems = self.form, self.latest, list(self.problems)
-        renumbered, settles, reordered = self.renumbered, dict(self.settles), {*self.reordered}
+        renumbered, settles, typed_on = self.renumbered, dict(self.settles), dict(self.typed_on)
         left_blank, brought, shared = {*self.left_blank}, {*self.brought}, {*self.shared}
         written_in, allowed = self.written_in, frozenset(self.signs.values())
         for at, (line, after) in enumerate(zip_longest(parsed, parsed[1:]), start=1):
@@ -184,13 +184,13 @@ class Entries:
                 slips = {slip: change.of(number) for slip, number in slips.items()}
                 continue
             if line and form and not broken and (respelt := form.respelt(line.get("respelt"))):
+                typed_on = {one: then and then.respelt(line["respelt"]) for one, then in typed_on.items()}
                 form = respelt
                 continue
             known = Form.parse(line["form"]) if line and "form" in line and not broken else None
             if known is not None and (not ballots or known.has_people_of(form)):
                 ballots = {number: typed.moved(form, known) for number, typed in ballots.items()}
                 written_in = line.get("signs") if line and isinstance(line.get("signs"), dict) else None
-                reordered.update(() if form and known.candidates == form.candidates else lines.values())
                 form = known
                 continue
             ballot = (
@@ -203,8 +203,7 @@ class Entries:
                 continue
             ballots[ballot.number], lines[ballot.number] = ballot.in_signs(written_in, self.signs), self.count + at
             problems = [one for one in problems if one.found.values.get("number") != ballot.number]  # typed again
-            if line.get("reordered"):
-                reordered.add(self.count + at)
+            typed_on[self.count + at] = None if line.get("reordered") else form
             if line.get("shared"):
                 shared.add(self.count + at)
             if line.get("brought"):
@@ -219,7 +218,7 @@ class Entries:
             lines=lines,
             slips=slips,
             settles=settles,
-            reordered=frozenset(reordered),
+            typed_on=typed_on,
             brought=frozenset(brought),
             shared=frozenset(shared),
             left_blank=frozenset(left_blank),

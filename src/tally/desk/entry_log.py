@@ -19,7 +19,7 @@ from threading import Lock
 from typing import Any
 
 from tally.desk.entries import Entries, Renumbering
-from tally.desk.other_computer import Brought, brings
+from tally.desk.other_computer import Brought, brings, written_over
 from tally.desk.typed import Form, Signs, TypedBallot
 from tally.documents.sources import OUT
 from tally.domain.message import say
@@ -49,6 +49,7 @@ class EntryLog:
         self.path, self.signs = path, signs
         self._kept: tuple[tuple[int, int] | None, Entries] = (None, Entries(path.name, signs))
         self._mine = Lock()
+        self._in_their_place: set[str] = set()
 
     def read(self) -> Entries:
         """Return what stands in the file now; raises `Problems` (T841) when it cannot be read."""
@@ -67,7 +68,13 @@ class EntryLog:
             remedy = say("检查文件夹权限；不要删去这个文件")
             raise Problems([error("T841", self.path.name, found, remedy)]) from failure
         self._kept = stamp, Entries(self.path.name, self.signs).with_lines(content)
+        self._in_their_place |= written_over(entries, self._kept[1])
         return self._kept[1]
+
+    def overwritten(self) -> tuple[int, ...]:
+        """Return the numbers of ballots that stood otherwise here until another file was copied over this one, and
+        were not saved again since. Only a desk that was running then knows."""
+        return (*sorted(number for number, slip in self.read().last_slips.items() if slip in self._in_their_place),)
 
     def add(
         self,

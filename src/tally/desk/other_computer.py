@@ -58,3 +58,13 @@ def brings(theirs: Entries, here: Entries) -> Brought:
         elif own[number] != marks[ballot.number] or (slip and not known):
             brought.disputed[slip or repr(ballot)] = number
     return brought
+
+
+def written_over(then: Entries, now: Entries) -> set[str]:
+    """Return the marks of the ballots in a file that took the place of this one, where this one had others under
+    their numbers that it knows nothing of. Lines that were changed by hand have their own message."""
+    if now.problems or now.form is None or not now.form.has_people_of(then.form):
+        return set()
+    lost = [number for number, slip in then.last_slips.items() if slip and slip not in now.slips]
+    before, after, slips = then.marks(now.form) if lost else {}, now.marks(now.form) if lost else {}, now.last_slips
+    return {slips[number] for number in lost if number in slips and before.get(number) != after.get(number)}

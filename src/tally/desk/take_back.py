@@ -15,6 +15,7 @@ from tally.desk.typing_doubts import disputed, note_disputes
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, error
+from tally.domain.regex import regex
 from tally.folder.election import FILE
 from tally.records.store import ENTRIES
 
@@ -25,6 +26,9 @@ if TYPE_CHECKING:
 
     from tally.desk.desk import Desk
     from tally.desk.pages import Pages
+
+# What a file manager or a messenger adds to the name of a second copy.
+_COPIED = regex(r"(?<=[甲乙])(?:[ _-]*(?:副本|(?i:copy)|[(（]?\d{1,3}[)）]?)){1,3}\.jsonl$")
 
 
 class TakeBackPages:
@@ -72,6 +76,7 @@ def take_back(desk: Desk, name: str, content: bytes) -> TakenBack:
         for contest in desk.election().contests
         for typist in TYPISTS.values()
     }
+    name = _COPIED.sub(SUFFIX, name)
     if name not in known:
         found = say("“{name}”不是这次选举里甲或乙的录入底账", name=name[:60])
         raise Problems([error("T851", name[:60], found, say("从另一台电脑选举目录的 entry/ 里选 .jsonl 文件"))])

@@ -50,6 +50,7 @@ def _of_contest(desk: Desk, contest: Contest) -> Iterator[TypingDoubt]:
         yield TypingDoubt("T219", contest.office, (*sorted(moved),), typist)
         yield TypingDoubt("T869", place(contest.office, entries.file), (*blank,))
         yield disputed(desk.folder, entries)
+        yield TypingDoubt("T852", entries.file, desk.log(contest, typist).overwritten(), typist)
         for problem in entries.problems:  # a line without a number has left a gap, which the count finds
             if isinstance(number := problem.found.values.get("number"), int):
                 yield TypingDoubt("T840", problem.place, (number,))

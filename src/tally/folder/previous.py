@@ -45,7 +45,9 @@ def read_previous(path: Path, folder: Path, where: str, expected: str | None = N
             "T450",
             where,
             say("打不开上一次选举的记录 {record}：{reason}", record=shown, reason=reason),
-            say("写明记录的位置（相对本选举目录），如 ../out/result.json"),
+            say(
+                "写明记录的位置（相对本选举目录），如 ../out/result.json；这个目录是单独复制来的，改为复制整个选举目录"
+            ),
         ) from exception
     not_a_record = _refused(
         "T451", where, say("{record} 不是计票记录", record=shown), say("写 tally count 写出的 result.json")

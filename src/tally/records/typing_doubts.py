@@ -18,9 +18,9 @@ class TypingDoubt:
     """Some ballots by 票号, where they were typed, and which doubt it is by its `code`.
 
     T219 typed on a screen with another order than the ballot's; T869 typed while an empty space meant something else;
-    T613 changed after it was settled from the paper, or (with a `typist`) settled so that others are elected than by
-    either entry; T852 typed on two computers; T840 a line changed by hand; T322 typed on two pages at once,
-    and by nobody a second time.
+    T613 changed after it was settled from the paper; T852 typed on two computers; T840 a line changed by hand;
+    T322 typed on two pages at once, and by nobody a second time. With a `typist`, T613 is a settlement that elects
+    others than both entries, and T852 a file that was copied over the one here.
     """
 
     code: str
@@ -70,6 +70,9 @@ class TypingDoubt:
             case "T613":
                 found = say("第{number}张核对以后又有人改过，所计的与核对时录的不同", number=numbers)
                 return warning("T613", self.place, found, CHECK_THESE_BALLOTS)
+            case "T852" if self.typist:
+                found = say("这份录入底账被另一份盖掉了；第{numbers}张原来录的不是这样", numbers=numbers)
+                return warning("T852", self.place, found, say("在录入页按 G 对照这几张选票，按 Enter 存好"))
             case "T852":
                 found = say("这几个票号两台电脑各录过，只算了这里的：{numbers}", numbers=numbers)
                 remedy = say(

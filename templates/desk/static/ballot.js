@@ -18,6 +18,7 @@ export class Ballot {
     this.rest = this.start;
     this.pen = this.usual;
     this.fresh = this.sure = false;
+    this.idle = false; // Enter was pressed before anything was read
     this.names = [];
     this.reason = this.remark = this.digits = "";
     this.waits = ""; // "place" and "which" after *, "void" after /, "count" with too many choices, "rest" with cells unread
@@ -59,7 +60,10 @@ export class Ballot {
 
   // Returns "save" when the ballot is ready, "write" when a name is to be written in, "remark" when a reason wants words.
   press(key) {
+    const idle = this.idle;
+    this.idle = false;
     if (key === "Backspace") this.clear();
+    else if (idle && key === "*") this.waits = "rest";
     else if (this.stray) return "";
     else if (this.waits === "count") return this.countAgain(key);
     else if (this.waits === "rest") this.readRest(key);
@@ -130,7 +134,12 @@ export class Ballot {
     return this.reason && Number(key) === this.form.reasons.length ? "remark" : "";
   }
 
+  // An Enter too many must ask nothing that the next ballot's first digit would answer.
   ready() {
+    if (this.unread.length && !this.begun) {
+      this.idle = true;
+      return "";
+    }
     if (this.reason) this.rest ||= "abstain";
     else if (this.unread.length) this.waits = "rest";
     else if (this.chosen > this.form.seats || this.mayBePadded) this.waits = "count";
@@ -158,6 +167,7 @@ export class Ballot {
   readRest(key) {
     if (key === "Enter") return;
     this.waits = "";
+    if (/^[04-9]$/.test(key)) return this.refuse(`Enter ${key}`);
     this.rest = REST[key] || this.rest;
     this.pen = this.usual;
   }

@@ -63,6 +63,7 @@ function told() {
   if (ballot.stray) return ["stop", said(ballot.stray.why, ballot.stray)];
   if (ballot.waits === "count") return ["stop", said(ballot.doubted && !ballot.sure ? "doubted" : "count", { count: ballot.chosen })];
   if (ballot.waits === "rest") return ["ask", said("rest", { count: ballot.unread.length })];
+  if (ballot.idle) return ["ask", said("idle")];
   if (ballot.waits === "place") return ["ask", said("place")];
   if (ballot.waits === "which") return ["ask", said("which", { name: escaped(place) })];
   if (ballot.waits === "void") return ["ask", `${said("void")} ${form.reasons.map((reason, at) => `${at + 1} ${reason}`).join("　")}`];
@@ -71,6 +72,11 @@ function told() {
   if (form.pair && ballot.unread.length === form.candidates.length) return ["ask", said("paper", { number })];
   const few = ballot.chosen < form.seats && !ballot.unread.length;
   return [few ? "few" : "", said(ballot.start || form.pair ? "chosen" : "called", { count: ballot.chosen })];
+}
+
+// Where half are crossed out, a ballot typed the wrong way round is valid too: no count of choices would stop it.
+function whoseKeys() {
+  return form.start && 2 * form.seats === form.candidates.length ? said("crosses") : "";
 }
 
 // Keys that wait already were meant for the field, which was not there yet: afterwards they would mark the ballot.
@@ -309,5 +315,5 @@ at("ballot").addEventListener("click", (event) => {
 addEventListener("beforeunload", (event) => {
   if (!leaving && (replace ? isChanged() : ballot.begun)) event.preventDefault();
 });
-note = before() || beyond();
+note = before() || beyond() || whoseKeys();
 draw();

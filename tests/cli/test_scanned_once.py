@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import shutil
+import subprocess
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
@@ -154,6 +155,60 @@ def test_a_note_is_not_written_over(town: Path, sheet: str, cell: str) -> None:
     with edited(town) as book:
         book[sheet][cell] = "已复核"
     assert scan(town, "b.pdf", sheets(town, [2]), "--add").codes == {"T832"}
+
+
+@pytest.mark.parametrize("cell", ["A2", "A12", "last"])
+def test_words_where_the_workbook_works_things_out(town: Path, cell: str) -> None:
+    scan(town, "a.pdf", sheets(town, [1]))
+    with edited(town) as book:
+        sheet = book["党委委员"]
+        (sheet.cell(2, sheet.max_column) if cell == "last" else sheet[cell]).value = "作废"
+    assert scan(town, "b.pdf", sheets(town, [2]), "--add").codes == {"T832"}
+
+
+@pytest.mark.parametrize(("sheet", "cell"), [("党委委员", "B2"), ("党委委员", "D2"), ("页", "A2")])
+def test_a_colour_is_not_washed_out(town: Path, sheet: str, cell: str) -> None:
+    scan(town, "a.pdf", sheets(town, [1]))
+    with edited(town) as book:
+        book[sheet][cell].fill = openpyxl.styles.PatternFill("solid", fgColor="FF0000")
+    assert scan(town, "b.pdf", sheets(town, [2]), "--add").codes == {"T832"}
+
+
+def test_what_people_wrote_on_the_cover_stays(town: Path) -> None:
+    scan(town, "a.pdf", sheets(town, [1]))
+    written = {"A25": "第1张背面有签名，作废", "I7": 3, "J7": 1, "B4": "钱夏至", "D4": "复核人：孙立冬"}
+    with edited(town) as book:
+        before = {cell.value for row in book["封面"].iter_rows() for cell in row}
+        for cell, value in {**written, "B9": "○ 或 √ 都算"}.items():
+            book["封面"][cell] = value
+    for seed in (2, 3):
+        scan(town, f"{seed}.pdf", sheets(town, [seed]), "--add")
+    cover = openpyxl.load_workbook(town / WORKBOOK)["封面"]
+    assert {cell: cover[cell].value for cell in written} == written
+    added = [cell.value for row in cover.iter_rows() for cell in row if cell.value not in {*before, *written.values()}]
+    assert added == ["○ 或 √ 都算"]
+
+
+def test_pages_are_not_added_to_those_read_in_another_order(town: Path) -> None:
+    scan(town, "a.pdf", sheets(town, [1]))
+    with edited(town) as book:
+        heads = book["党委委员"]["C1"], book["党委委员"]["D1"]
+        heads[0].value, heads[1].value = heads[1].value, heads[0].value
+    run = scan(town, "b.pdf", sheets(town, [2]), "--add")
+    assert (run.status, run.codes, "次序在上次扫描以后改过" in run.out) == (1, {"T832"}, True)
+
+
+def test_a_workbook_that_an_office_suite_worked_out_is_added_to(town: Path) -> None:
+    if not (soffice := shutil.which("soffice")):
+        pytest.skip("LibreOffice is not installed")
+    scan(town, "a.pdf", sheets(town, [1]) + sheets(town, [4], "1234"))
+    profile = f"-env:UserInstallation={(town.parent / 'office').as_uri()}"
+    convert = ["--headless", "--convert-to", "xlsx", "--outdir", town.parent, town / WORKBOOK]
+    subprocess.run([soffice, profile, *convert], check=True, capture_output=True)
+    before = [*openpyxl.load_workbook(town / WORKBOOK)["封面"].values]
+    shutil.copy(town.parent / "ballots.xlsx", town / WORKBOOK)
+    assert codes(scan(town, "b.pdf", sheets(town, [2]), "--add")) == []
+    assert [*openpyxl.load_workbook(town / WORKBOOK)["封面"].values] == before
 
 
 def test_a_second_workbook_has_its_own_pictures_and_is_compared(town: Path) -> None:

@@ -2,35 +2,33 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from itertools import chain, count
 from pathlib import Path
 
 from tally.ballots.ballot_numbers import in_short
-from tally.ballots.heading_words import COVER, NEVER_READ
+from tally.ballots.heading_words import COVER
 from tally.ballots.rulings.rulings_file import FILE, open_lines, read_rulings
 from tally.ballots.rulings.rulings_file import SHEET as RULINGS
 from tally.ballots.total_rows import is_called_total
 from tally.ballots.which_sheets import SCANNED_PAGES
 from tally.counting.twice.scanned_twice import of_workbook
 from tally.documents.entries.ballot_sheets import sheet_title
-from tally.documents.entries.entry_cover import SIGNATURES
 from tally.domain.election import Contest, Election
 from tally.domain.message import say
-from tally.domain.problem import Problem, Problems, error, refuse, warning
-from tally.domain.text_width import quoted
+from tally.domain.problem import Problem, Problems, refuse, warning
 from tally.records.vote_chain import seen_from
 from tally.scanning.pages import PageAt, in_order
 from tally.scanning.pictures import other_scans, pictures_beside, read_pictures
 from tally.scanning.reading import TRACED, PageKind, PageRead
+from tally.scanning.rewriting import RULING_COLUMNS, would_be_lost
 from tally.scanning.workbook import PAGE_HEADINGS, Lines, Sheets, headings_of
 from tally.sheets.table import Table
 from tally.sheets.workbook import open_workbook
 
 _TRACES = "笔迹"
-_RULING_COLUMNS = 6  # before the picture
 
 
 def read_earlier(election: Election, path: Path) -> Sheets:
@@ -38,56 +36,18 @@ def read_earlier(election: Election, path: Path) -> Sheets:
     put something into it that the workbook written anew would not hold (T832)."""
     workbook = open_workbook(path, path.name)
     sheets = {name.strip(): workbook.table(name) for name in workbook.sheet_names}
-    refuse(_would_be_lost(election, sheets))
+    refuse(would_be_lost(election, sheets))
     tables = {name: sheet.rows for name, sheet in sheets.items()}
     rows = {}
     for contest in election.contests:
         lines = tables.get(sheet_title(contest), ())
         rows[contest.id] = (headings_of(contest), *_ballots(contest, lines))
-    rulings = tuple(tuple(line[:_RULING_COLUMNS]) for line in tables.get(RULINGS, ())[1:] if any(line))
+    rulings = tuple(tuple(line[:RULING_COLUMNS]) for line in tables.get(RULINGS, ())[1:] if any(line))
     columns = len(PAGE_HEADINGS) - 1
     pages = tuple(
         (*line, *[""] * columns)[:columns] for line in tables.get(SCANNED_PAGES, ())[1:] if any(line[:columns])
     )
-    signed = tuple(text for line in tables.get(COVER, ()) for text in line if text.startswith(SIGNATURES))
-    return Sheets(rows, rulings, pages, signed)
-
-
-def _would_be_lost(election: Election, sheets: Mapping[str, Table]) -> Iterator[Problem]:
-    """Yield what is struck out, commented on or hidden among ballots and rulings, and people's own columns."""
-    found = say("--add 会重写录入表，这里划掉的字、批注、隐藏的行或另写的内容留不下来")
-    remedy = say("先照它改好符号、“整票无效”或“备注”，再去掉它；或把补扫的写成另一个文件：--out")
-    own = {sheet_title(contest): headings_of(contest) for contest in election.contests}
-    for name, sheet in sheets.items():
-        cells = {*sheet.comments, *(at for at, flaw in sheet.untrusted.items() if not flaw.lost)}
-        cells |= {(row, 0) for row in sheet.hidden_rows}
-        if name in own and sheet.rows:
-            known = {at for at, text in enumerate(sheet.rows[0]) if text.strip() in (*own[name], *NEVER_READ)}
-            if any(heading not in map(str.strip, sheet.rows[0]) for heading in own[name]):
-                yield from _other_headings(sheet, known)
-                known |= {at for at, text in enumerate(sheet.rows[0]) if text}
-            rows = ((number, row) for number, row in enumerate(sheet.rows) if number and row)
-            cells |= {(number, at) for number, row in rows for at, text in enumerate(row) if text and at not in known}
-        if name in (RULINGS, SCANNED_PAGES):
-            cells |= _written_beside(sheet, _RULING_COLUMNS if name == RULINGS else len(PAGE_HEADINGS) - 1)
-        if name not in (*own, RULINGS, COVER, SCANNED_PAGES) and any(map(any, sheet.rows)):
-            cells = {(0, 0)}
-        yield from (error("T832", sheet.place(*at), found, remedy) for at in sorted(cells))
-
-
-def _other_headings(sheet: Table, known: Collection[int]) -> Iterator[Problem]:
-    remedy = say("名单里改正了姓名的，表头也改成一样；换了人的，用 --replace 再读")
-    for at, text in enumerate(sheet.rows[0]):
-        if text and at not in known:
-            yield error("T832", sheet.place(0, at), say("“{text}”不是现在的表头", text=quoted(text)), remedy)
-
-
-def _written_beside(sheet: Table, columns: int) -> set[tuple[int, int]]:
-    """Return the cells right of so many columns, and the rows of the sheet 页 that are no page's."""
-    rows = [*enumerate(sheet.rows)][1:]
-    cells = {(number, at) for number, row in rows for at, text in enumerate(row) if text and at >= columns}
-    strange = (number for number, row in rows if any(row) and not "".join(row[1:2]).isdecimal())
-    return cells | {(number, 0) for number in strange if sheet.sheet.strip() == SCANNED_PAGES}
+    return Sheets(rows, rulings, pages, tables.get(COVER, ()))
 
 
 def other_rulings(election: Election, workbook: Path, *, moved: bool) -> Iterator[Problem]:

@@ -17,7 +17,7 @@ from tally.ballots.rulings.rulings_file import PICTURE, UNSURE
 from tally.ballots.rulings.rulings_file import SHEET as RULINGS
 from tally.ballots.which_sheets import SCANNED_PAGES
 from tally.counting.twice.scanned_twice import DIGEST, FILE, OFFICE, PAGE, SAME_STROKES
-from tally.documents.entries.entry_cover import SIGNATURES
+from tally.documents.entries.entry_cover import carry_over
 from tally.documents.entries.entry_workbook import open_entry
 from tally.documents.workbooks import fit, keep_text, workbook_bytes
 from tally.domain.election import Contest, Election
@@ -49,7 +49,7 @@ class Sheets:
     rows: Mapping[str, Lines] = field(default_factory=dict)
     rulings: Lines = ()
     pages: Lines = ()
-    signed: tuple[str, ...] = ()  # on the cover
+    cover: Lines = ()
 
     def ballots(self, contest: Contest) -> Lines:
         """Return a contest's rows that have more than a 票号."""
@@ -84,7 +84,7 @@ def sheets_of(election: Election, stack: Stack, earlier: Sheets) -> Sheets:
     read = [*_pages(election, stack)]
     again = {line[:2] for line in read}
     pages = (*(line for line in earlier.pages if line[:2] not in again), *read)
-    return Sheets(rows, tuple(rulings), pages, earlier.signed)
+    return Sheets(rows, tuple(rulings), pages, earlier.cover)
 
 
 def _columns(contest: Contest) -> dict[str, str]:
@@ -145,8 +145,7 @@ def pictures_of(election: Election, stack: Stack) -> dict[str, bytes]:
 def scan_workbook(election: Election, sheets: Sheets, pictures: Mapping[str, bytes]) -> bytes:
     """Return the workbook's file, with each picture beside its line."""
     workbook = open_entry(election, sheets.rows)
-    for cell in (cell for row in workbook[COVER].iter_rows() for cell in row if cell.value in SIGNATURES):
-        cell.value = next((text for text in sheets.signed if text.startswith(str(cell.value))), cell.value)
+    carry_over(workbook[COVER], sheets.cover)
     ids = {contest.office: contest.id for contest in election.contests}
     rulings = workbook[RULINGS]
     rulings.cell(1, 7, PICTURE).font = rulings["A1"].font.copy()

@@ -10,6 +10,7 @@ from tally.ballots.unfollowed.routine_words import HELP, VERDICTS
 from tally.documents.printed_sheets import print_on_a4
 from tally.documents.workbooks import keep_text
 from tally.domain.election import Contest, Election
+from tally.domain.regex import regex
 from tally.domain.text_width import text_width
 
 if TYPE_CHECKING:
@@ -20,17 +21,19 @@ HEADINGS = ("选票类别", "应选", "候选人", "应到", "实到", "发出",
 _OFFICE = 20
 _TO_FILL = ("应到", "实到", "发出", "收回", "有效", "无效")
 
-SIGNATURES = ("录入人：", "复核人：", "监票人：")
+_SIGNATURES = ("录入人：", "复核人：", "监票人：", "第　　份录入　共　　份")
+_SIGNED, _TITLE = 4, "　选票录入表"
+_DATED = regex(r"　\d{4}-\d\d-\d\d$")
 
 
 def add_cover(workbook: Workbook, election: Election, sheets: Sequence[tuple[Contest, str, str, int, int]]) -> None:
     """Add the cover. `sheets` are contest, sheet title, letter of 票号, first and last row of ballots."""
     sheet = workbook.create_sheet(COVER)
     rehearsal = "演练　" if election.mode == "rehearsal" else ""
-    _write(sheet, 1, 1, f"{rehearsal}{election.title}　选票录入表")
+    _write(sheet, 1, 1, f"{rehearsal}{election.title}{_TITLE}")
     _write(sheet, 2, 1, f"{election.unit}　{election.date.isoformat()}")
-    for at, words in enumerate((*SIGNATURES, "第　　份录入　共　　份"), start=0):
-        _write(sheet, 4, 1 + 3 * at, words)
+    for at, words in enumerate(_SIGNATURES):
+        _write(sheet, _SIGNED, 1 + 3 * at, words)
     head = 6
     for at, heading in enumerate(HEADINGS, start=1):
         _write(sheet, head, at, heading)
@@ -45,6 +48,27 @@ def add_cover(workbook: Workbook, election: Election, sheets: Sequence[tuple[Con
     for number, line in enumerate(HELP, start=1):
         _write(sheet, row + number, 1, f"{number}. {line}")
     _dress(sheet, head, head + len(sheets))
+
+
+def carry_over(sheet: Worksheet, earlier: Sequence[Sequence[str]]) -> None:
+    """Put what people wrote on an `earlier` cover on this one: in its place, or at the foot where that is taken.
+    The title and the figures that the election file has are those of now."""
+    own = {str(cell.value) for row in sheet.iter_rows() for cell in row} | {*VERDICTS, "相符"}
+    texts = ((row, at, text) for row, line in enumerate(earlier, start=1) for at, text in enumerate(line, start=1))
+    displaced = []
+    for row, column, text in (one for one in texts if one[2].strip()):
+        there = sheet.cell(row, column).value
+        if text.isdecimal():
+            if there is None:
+                _write(sheet, row, column, int(text))
+        elif text in own or text.endswith(_TITLE) or _DATED.search(text):
+            continue
+        elif there is None or there in _SIGNATURES:
+            _write(sheet, row, column, text)
+        else:
+            displaced.append(text)
+    for row, text in enumerate(displaced, start=sheet.max_row + 1):
+        _write(sheet, row, 1, text)
 
 
 def _write(sheet: Worksheet, row: int, column: int, value: str | int) -> None:

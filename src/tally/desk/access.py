@@ -11,6 +11,7 @@ from collections.abc import Awaitable, Callable, Mapping, Sequence
 from typing import Any
 from urllib.parse import parse_qs, quote
 
+from tally.domain.failure import reason_of
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, Translate, say
 from tally.domain.problem import Problems, error
@@ -49,7 +50,7 @@ def listen(address: str | None, port: int | None) -> socket.socket:
             listening.listen()  # until then another desk may take the same port
         except OSError as failure:
             listening.close()
-            reason = failure.strerror or type(failure).__name__
+            reason = reason_of(failure)
         else:
             return listening
     found = say("打不开 {address} 的端口 {port}：{reason}", address=address or HOME, port=port or PORT, reason=reason)

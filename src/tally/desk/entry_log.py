@@ -22,6 +22,7 @@ from tally.desk.entries import Entries, Renumbering
 from tally.desk.other_computer import Brought, brings, written_over
 from tally.desk.typed import Form, Signs, TypedBallot
 from tally.documents.sources import OUT
+from tally.domain.failure import reason_of
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error
 from tally.records.atomic import refuse_sealed
@@ -64,7 +65,7 @@ class EntryLog:
                 return entries
             content = self.path.read_bytes() if stamp else b""
         except OSError as failure:
-            found = say("读不了录入底账：{reason}", reason=failure.strerror or type(failure).__name__)
+            found = say("读不了录入底账：{reason}", reason=reason_of(failure))
             remedy = say("检查文件夹权限；不要删去这个文件")
             raise Problems([error("T841", self.path.name, found, remedy)]) from failure
         self._kept = stamp, Entries(self.path.name, self.signs).with_lines(content)
@@ -206,7 +207,7 @@ def _write(path: Path, end: int, content: bytes) -> None:
 
 
 def _not_written(path: Path, failure: OSError) -> Problem:
-    found = say("这张票没有存下来：{reason}", reason=failure.strerror or type(failure).__name__)
+    found = say("这张票没有存下来：{reason}", reason=reason_of(failure))
     return error("T640", path.name, found, say("清出磁盘空间、检查文件夹权限，再按一次 Enter；票先留在手里"))
 
 

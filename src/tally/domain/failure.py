@@ -4,8 +4,31 @@ from __future__ import annotations
 
 import errno
 
-from tally.domain.message import say
+from tally.domain.message import Message, say
 from tally.domain.problem import Problem, error
+
+_REASONS = {
+    errno.ENOENT: say("没有这个文件或文件夹"),
+    errno.EISDIR: say("这是一个文件夹"),
+    errno.ENOTDIR: say("路径里有一段不是文件夹"),
+    errno.EEXIST: say("已有同名的文件"),
+    errno.ENAMETOOLONG: say("名称太长"),
+    errno.EADDRINUSE: say("端口被别的程序占着"),
+    errno.EADDRNOTAVAIL: say("不是这台电脑的地址"),
+    **dict.fromkeys((errno.EACCES, errno.EPERM, errno.EROFS), say("没有权限")),
+    **dict.fromkeys((errno.ENOSPC, errno.EDQUOT), say("磁盘已满")),
+}
+
+
+def reason_of(failure: Exception) -> Message | str:
+    """Return why the system refused: the usual reasons in people's language, the others in its own words.
+
+    >>> str(reason_of(FileNotFoundError(errno.ENOENT, "No such file"))), reason_of(OSError(errno.EIO, "I/O error"))
+    ('没有这个文件或文件夹', 'I/O error')
+    """
+    if isinstance(failure, OSError) and failure.strerror:
+        return _REASONS.get(failure.errno or 0, failure.strerror)
+    return str(failure) or type(failure).__name__
 
 
 def failure_problem(failure: Exception, where: str = "") -> Problem:
@@ -26,5 +49,4 @@ def failure_problem(failure: Exception, where: str = "") -> Problem:
         return error("T901", where, say("没有权限"), say("换一个可写的文件夹，或关闭占用它的程序"))
     if failure.errno in (errno.ENOSPC, errno.EDQUOT):
         return error("T902", where, say("磁盘已满"), say("腾出空间后再试"))
-    reason = failure.strerror or type(failure).__name__
-    return error("T904", where, say("读写文件出错：{reason}", reason=reason), say("检查文件和磁盘后再试"))
+    return error("T904", where, say("读写文件出错：{reason}", reason=reason_of(failure)), say("检查文件和磁盘后再试"))

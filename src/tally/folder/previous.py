@@ -12,6 +12,7 @@ from typing import Any
 
 from tally.domain.check_code import is_whole
 from tally.domain.election import Contest, InputFile
+from tally.domain.failure import reason_of
 from tally.domain.kinds import Kind, Stage
 from tally.domain.message import Message, say
 from tally.domain.offices import body_of, deputy_secretaries
@@ -40,7 +41,7 @@ def read_previous(path: Path, folder: Path, where: str, expected: str | None = N
     try:
         content = path.read_bytes()
     except OSError as exception:
-        reason = exception.strerror or type(exception).__name__
+        reason = reason_of(exception)
         raise _refused(
             "T450",
             where,

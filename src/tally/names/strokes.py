@@ -12,6 +12,7 @@ from dataclasses import dataclass, field, replace
 from functools import cache, cached_property
 from pathlib import Path
 
+from tally.domain.failure import reason_of
 from tally.domain.installed import PACKAGE
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error, place
@@ -138,7 +139,7 @@ def _read_user_file(path: Path) -> tuple[dict[str, str], list[Problem]]:
     try:
         lines = path.read_text(encoding="utf-8-sig").splitlines()
     except (OSError, UnicodeDecodeError) as exception:
-        reason = getattr(exception, "strerror", None) or say("不是 UTF-8 编码")
+        reason = reason_of(exception) if isinstance(exception, OSError) else say("不是 UTF-8 编码")
         found = say("打不开笔顺文件：{reason}", reason=reason)
         return {}, [error("T210", path.name, found, say("检查 [names] strokes 写的文件名"))]
     added: dict[str, str] = {}

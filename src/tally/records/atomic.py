@@ -8,6 +8,7 @@ import shutil
 from collections.abc import Iterator
 from pathlib import Path
 
+from tally.domain.failure import reason_of
 from tally.domain.message import say
 from tally.domain.problem import Problems, error
 from tally.records.locks import locked
@@ -125,7 +126,7 @@ def _said_of(path: Path) -> Iterator[None]:
     try:
         yield
     except OSError as failure:
-        reason = failure.strerror or type(failure).__name__
+        reason = reason_of(failure)
         found = say("写不进这个文件：{reason}", reason=reason)
         remedy = say("检查文件夹权限和磁盘空间，关闭正打开它的程序，或用 --out 换一个文件夹")
         raise Problems([error("T640", str(path), found, remedy)]) from failure

@@ -10,6 +10,7 @@ from importlib.util import find_spec
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from tally.domain.failure import reason_of
 from tally.domain.installed import installing
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, error
@@ -75,7 +76,7 @@ def _refuse_without_library() -> None:
 
 
 def _no_key(path: Path, failure: Exception | None) -> Problems:
-    reason: object = failure.strerror if isinstance(failure, OSError) else say("不是没有口令的 Ed25519 密钥（PEM）")
+    reason = reason_of(failure) if isinstance(failure, OSError) else say("不是没有口令的 Ed25519 密钥（PEM）")
     found: Message = say("密钥读不出：{reason}", reason=reason)
     remedy = say("生成一把：openssl genpkey -algorithm ed25519 -out key.pem")
     return Problems([error("T638", path.name, found, remedy)])

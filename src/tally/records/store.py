@@ -9,6 +9,7 @@ from pathlib import Path, PurePosixPath
 from typing import Any
 
 from tally.domain.check_code import canonical, is_whole
+from tally.domain.failure import reason_of
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, error, warning
 from tally.domain.text_file import as_written, json_as_written
@@ -88,7 +89,7 @@ def parse_record(path: Path) -> tuple[dict[str, Any], bytes]:
         moved = [say("旁边有 {file}：out/ 改过名的，改回来；否则先运行 tally count", file=str(one)) for one in beside]
         raise _refused("T601", path, say("这里没有计票记录"), [*moved, say("先运行 tally count")][0]) from None
     except OSError as exception:
-        reason = exception.strerror or type(exception).__name__
+        reason = reason_of(exception)
         raise _refused(
             "T601", path, say("打不开计票记录：{reason}", reason=reason), say("先运行 tally count")
         ) from exception

@@ -9,6 +9,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from tally.domain.failure import reason_of
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, error, info, place, warning
 from tally.domain.regex import regex
@@ -83,7 +84,7 @@ def _read(path: Path) -> tuple[bytes, dict[str, Any], list[Problem]]:
             raise Problems([error("T102", path.name, say("不是文件"), say("检查文件是否存在、是否有读取权限"))])
         content = path.read_bytes()
     except (OSError, ValueError) as exception:  # ValueError: a name with a nought byte
-        reason = getattr(exception, "strerror", None) or str(exception) or type(exception).__name__
+        reason = reason_of(exception)
         found = say("打不开这个文件：{reason}", reason=reason)
         raise Problems([error("T102", path.name, found, say("检查文件是否存在、是否有读取权限"))]) from None
     text, problems = decoded(content, path.name)

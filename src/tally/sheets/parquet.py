@@ -15,6 +15,7 @@ from typing import Any
 import numpy as np
 import numpy.typing as npt
 
+from tally.domain.failure import reason_of
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems, error
@@ -294,7 +295,7 @@ def _damaged(shown: str, reason: Exception) -> Problems:
 
 
 def _unreadable(shown: str, reason: OSError) -> Problems:
-    found = say("文件读不出（{reason}）", reason=reason.strerror or "")
+    found = say("文件读不出（{reason}）", reason=reason_of(reason))
     return _refuse("T302", shown, found, say("核对权限，或复制一份再试"))
 
 

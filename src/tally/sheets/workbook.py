@@ -16,6 +16,7 @@ from itertools import islice
 from pathlib import Path
 from typing import TYPE_CHECKING, Protocol
 
+from tally.domain.failure import reason_of
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, error
 from tally.sheets.formats.approval_lists import LISTS, read_lists
@@ -155,7 +156,7 @@ def _read(path: Path, shown: str) -> bytes:
     except FileNotFoundError:
         raise not_there(path, shown) from None
     except (OSError, ValueError) as reason:  # a name with a nought byte is a ValueError
-        why = getattr(reason, "strerror", None) or str(reason)
+        why = reason_of(reason)
         raise _refuse(
             "T302", shown, say("文件读不出（{reason}）", reason=why), say("核对权限，或复制一份再试")
         ) from None

@@ -14,6 +14,7 @@ from tally.counting.piles import Counted
 from tally.domain.ballot import VoidReason
 from tally.domain.check_code import canonical, check_code, is_whole
 from tally.domain.election import Election, InputFile
+from tally.domain.failure import reason_of
 from tally.domain.frozen import frozen
 from tally.domain.installed import PACKAGE
 from tally.domain.message import Message, say
@@ -186,7 +187,7 @@ def read_partial(path: Path) -> Partial:
                 raise ValueError
         return replace(_partial(values, path.name), warned=warned)
     except OSError as failure:
-        raise _refused(path, say("文件读不出（{reason}）", reason=failure.strerror or "")) from None
+        raise _refused(path, say("文件读不出（{reason}）", reason=reason_of(failure))) from None
     except (ValueError, KeyError, TypeError, AttributeError, RecursionError, OverflowError, IndexError):
         raise _refused(path, say("这不是 tally count --partial 写出的分计票结果")) from None
 

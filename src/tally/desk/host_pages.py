@@ -161,6 +161,7 @@ class HostPages:
         page = form.page_of(request.path_params["form"])
         document = form.document_of(self.desk.folder)
         asked = [question for _, questions in page.groups(document) for question in questions]
+        refuse(form.overtaken(document, asked, answers))
         remedy = say("人数、张数写成 148，日期写成 2026-11-20")
         refuse(
             error("T846", self.pages.text(question.label), say("“{text}”不是数或日期", text=text), remedy)

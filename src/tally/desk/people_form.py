@@ -3,17 +3,18 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from copy import copy
+from contextlib import suppress
 from hashlib import sha256
-from itertools import chain, count
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from tally.desk.answers import Answers
+from tally.desk.people_rows import put_people, text_of
 from tally.documents.folders.scaffold import candidate_headings
-from tally.documents.workbooks import keep_text
 from tally.domain.frozen import frozen
+from tally.domain.problem import Problems
 from tally.records.atomic import replaced_atomically
+from tally.sheets.workbook import open_workbook
 
 if TYPE_CHECKING:
     from openpyxl.worksheet.worksheet import Worksheet
@@ -39,13 +40,13 @@ def sheet_of(folder: Path, contest: Mapping[str, Any]) -> Sheet:
     file, _, name = str(contest.get("candidates", "")).partition("#")
     if not (folder / file).is_file():
         return _shown(candidate_headings(), [], contest)
-    if Path(file).suffix != ".xlsx":
+    if Path(file).suffix != ".xlsx" or _is_drawn_on(folder / file):
         return Sheet({}, (), file)
     workbook = load_workbook(folder / file, data_only=True)
     sheet = workbook[name] if name in workbook.sheetnames else workbook.worksheets[0]
     head = _head(sheet)
-    headings = [_text(cell.value) for cell in sheet[head]]
-    rows = [list(map(_text, row)) for row in sheet.iter_rows(min_row=head + 1, values_only=True) if any(row)]
+    headings = [text_of(cell.value) for cell in sheet[head]]
+    rows = [list(map(text_of, row)) for row in sheet.iter_rows(min_row=head + 1, values_only=True) if any(row)]
     return _shown(headings if any(headings) else candidate_headings(), rows, contest)
 
 
@@ -75,45 +76,25 @@ def write_people(folder: Path, contests: Sequence[Mapping[str, Any]], answers: A
         sent = _sent(answers, at)
         file, _, name = str(contest["candidates"]).partition("#")
         there = (folder / file).is_file()
-        if not sent or (there and _filled(sent) == _filled(sheet_of(folder, contest).rows) != []):
+        if not sent or (shown := sheet_of(folder, contest)).file or _filled(sent) == _filled(shown.rows) != []:
             continue
-        workbook = load_workbook(folder / file) if there else Workbook()
+        workbook = load_workbook(folder / file, rich_text=True) if there else Workbook()
         sheet = workbook[name] if name in workbook.sheetnames else workbook.create_sheet(name or None)
         head = _head(sheet)
         if not any(cell.value for cell in sheet[head]):
             for column, heading in enumerate(candidate_headings(), start=1):
                 sheet.cell(head, column, heading)
-        _put(sheet, head, sent)
+        put_people(sheet, head, sent, next((at for at, text in shown.headings.items() if text in NAMES), 0))
         with replaced_atomically(folder / file) as temporary:
             workbook.save(temporary)
 
 
-def _put(sheet: Worksheet, head: int, sent: Sequence[Mapping[int, str]]) -> None:
-    """Write rows where people stand, and further ones below. Whoever moves up keeps their looks: a line through a
-    name must not fall on the next one. What stands below a gap, as a signature does, stays there."""
-    rows = enumerate(sheet.iter_rows(min_row=head + 1), start=head + 1)
-    taken = {number: row for number, row in rows if any(cell.value for cell in row)}
-    was = {(*filter(None, (_text(cell.value) for cell in row)),): number for number, row in taken.items()}
-    looks: dict[int, list[tuple[Any, Any]]] = {
-        number: [(copy(cell.font), copy(cell.fill)) for cell in row] for number, row in taken.items()
-    }
-    origins = [was.pop((*filter(None, cells.values()),), 0) for cells in sent]
-    gap = next(number for number in count(min(taken, default=0)) if number not in taken)
-    staying = {number for number in origins if number > gap}
-    free = chain((number for number in taken if number not in staying), count(max(taken, default=head) + 1))
-    for cells, origin in zip(sent, origins, strict=True):
-        number = origin if origin in staying else next(free)
-        for area in [
-            area for area in sheet.merged_cells.ranges if number != origin and area.min_row == number == area.max_row
-        ]:
-            sheet.unmerge_cells(area.coord)  # a note across the row is written over
-        for column, text in cells.items():
-            cell = sheet.cell(number, column + 1)
-            if _text(cell.value) != text:
-                cell.value = text or None
-                keep_text(cell)
-        for column, (font, fill) in enumerate(looks.get(origin, ()), start=1):
-            sheet.cell(number, column).font, sheet.cell(number, column).fill = font, fill
+def _is_drawn_on(path: Path) -> bool:
+    """Whether a workbook has text boxes, lines or pictures: saving here would drop them, or leave them behind."""
+    with suppress(Problems):
+        book = open_workbook(path, path.name)
+        return any(book.table(name).shapes for name in book.sheet_names)
+    return False
 
 
 def _filled(rows: Sequence[Mapping[int, str]]) -> list[Mapping[int, str]]:
@@ -133,8 +114,4 @@ def _sent(answers: Answers, contest: int) -> list[dict[int, str]]:
 def _head(sheet: Worksheet) -> int:
     """Return the row of the headings, below whatever title stands above them."""
     rows = sheet.iter_rows(max_row=MOST_TITLES, values_only=True)
-    return next((number for number, row in enumerate(rows, start=1) if {_text(value) for value in row} & NAMES), 1)
-
-
-def _text(value: object) -> str:
-    return "" if value is None else str(value).strip()
+    return next((number for number, row in enumerate(rows, start=1) if {text_of(value) for value in row} & NAMES), 1)

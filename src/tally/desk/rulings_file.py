@@ -52,6 +52,8 @@ def take_back(folder: Path, place: Mapping[str, str]) -> None:
     for at in reversed(range(len(given))):
         if _place(given[at]) == _place(place):
             del given[at]
+    if not given:  # `ruling = []` would forbid a [[ruling]] written below it by hand
+        document.pop("ruling", None)
     _write(folder, document)
 
 

@@ -16,7 +16,7 @@ from tally.desk.answers import Answers
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.numerals import ordinal
-from tally.domain.problem import Problems, error, refuse
+from tally.domain.problem import Problem, Problems, error, refuse
 from tally.folder.election import FILE
 from tally.settings.toml_file import read_toml, toml_text
 
@@ -196,6 +196,22 @@ def take(document: TOMLDocument, questions: Sequence[Question], answers: Answers
             del contest["reduce_seats"]
 
 
+def overtaken(document: TOMLDocument, questions: Sequence[Question], answers: Answers) -> Iterator[Problem]:
+    """Yield the lists of names that were changed on a page which did not show all that they hold by now (T846)."""
+    for question in (one for one in questions if one.kind == "names" and f"shown:{one.path}" in answers):
+        shown, text = answers[f"shown:{question.path}"], answers.get(question.path, "").strip()
+        known = {*_names(shown), *_names(text)}
+        if text != shown and (unseen := [name for name in _names(answer_of(document, question)) if name not in known]):
+            found = say(
+                "这一页打开以后，“{label}”在别处加了{names}：这里改的没有存", label=question.label, names=(*unseen,)
+            )
+            yield error("T846", FILE, found, say("重新打开这一页，照现在的名单再改"))
+
+
+def _names(text: str) -> list[str]:
+    return [name for name in re.split("[、，, ]", text) if name]
+
+
 def number_in(text: str) -> int:
     """Return the number that people wrote; raises `ValueError` where it is none.
 
@@ -214,7 +230,7 @@ def _value(question: Question, text: str) -> object:
     if question.kind == "yes":
         return bool(text)
     if question.kind == "names":
-        return [name for name in text.replace("，", "、").replace(" ", "、").replace(",", "、").split("、") if name]
+        return _names(text)
     if not text:
         return None
     if question.kind == "number":

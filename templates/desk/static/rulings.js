@@ -13,8 +13,13 @@ if (ballot) {
 
 if ("waits" in document.body.dataset) setTimeout(() => location.reload(), 10000); // ballots are still being typed
 let sent = false; // a key pressed twice decides once
+// ⌫ undoes what was just decided here. Another's ruling may be of a ballot that this page would never ask about again.
+const own = JSON.parse(sessionStorage.getItem("decided") ?? "[]");
 addEventListener("submit", (event) => {
-  if (sent) event.preventDefault();
+  const { elements, dataset, id } = event.target;
+  const place = ["contest", "ballot", "column"].map((part) => elements[part]?.value).join("|");
+  if (sent || (dataset.sure && !own.includes(place) && !confirm(dataset.sure))) return event.preventDefault();
+  if (id === "decide") sessionStorage.setItem("decided", JSON.stringify([...own, place]));
   sent = true;
 });
 // The second click of a double one falls on the next page, whose buttons lie in the same places.

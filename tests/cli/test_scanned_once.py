@@ -157,7 +157,7 @@ def test_a_note_is_not_written_over(town: Path, sheet: str, cell: str) -> None:
     assert scan(town, "b.pdf", sheets(town, [2]), "--add").codes == {"T832"}
 
 
-@pytest.mark.parametrize("cell", ["A2", "A12", "last"])
+@pytest.mark.parametrize("cell", ["A2", "A12", "C6", "last"])
 def test_words_where_the_workbook_works_things_out(town: Path, cell: str) -> None:
     scan(town, "a.pdf", sheets(town, [1]))
     with edited(town) as book:

@@ -209,7 +209,13 @@ def overtaken(document: TOMLDocument, questions: Sequence[Question], answers: An
 
 
 def _names(text: str) -> list[str]:
-    return [name for name in re.split("[、，, ]", text) if name]
+    """Return the names in a field; one of two characters may be spaced out to the width of three.
+
+    >>> _names("白 露、王小满 李立春，何  冰")
+    ['白露', '王小满', '李立春', '何冰']
+    """
+    closed_up = re.sub(r"(?<![^、，, ])([一-鿿]) +([一-鿿])(?![^、，, ])", r"\1\2", text)
+    return [name for name in re.split("[、，, ]", closed_up) if name]
 
 
 def number_in(text: str) -> int:

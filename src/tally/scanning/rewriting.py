@@ -64,13 +64,15 @@ def _beside_the_ballots(sheet: Table, headings: Sequence[str]) -> Cells:
     read = {at for at, text in enumerate(texts) if text in headings or (text and not {*headings} <= {*texts})}
     worked_out = {at for at, text in enumerate(texts) if text in NEVER_READ}
     rows = [*enumerate(sheet.rows)][1:]
-    written = ((number, at, text.strip()) for number, row in rows for at, text in enumerate(row) if text)
-    cells = {
-        (number, at)
-        for number, at, text in written
-        if (not text.isdecimal() and text not in ("", *_WORKED_OUT) if at in worked_out else at not in read)
-    }
     ballots = {number for number, row in rows if not any(map(is_called_total, row[:2]))}
+
+    def is_kept(row: int, column: int, text: str) -> bool:
+        if column in worked_out or (column in read and row not in ballots):
+            return text.isdecimal() or text in _WORKED_OUT or is_called_total(text)
+        return column in read
+
+    written = ((number, at, text.strip()) for number, row in rows for at, text in enumerate(row))
+    cells = {(row, column) for row, column, text in written if text and not is_kept(row, column, text)}
     return cells | _first_of_rows(
         {(row, at) for row, at in sheet.colours if row in ballots and at in read - worked_out}
     )

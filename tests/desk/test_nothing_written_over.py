@@ -19,6 +19,7 @@ from PIL import Image
 from at_the_desk import Started, press
 from building import NAMES, TEN, a_workbook, edit_settings
 from calling import a_desk
+from running import tally
 from tally.desk.people_form import sheet_of, write_people
 from tally.desk.rulings_file import rulings_in
 
@@ -114,3 +115,14 @@ def test_a_withdrawal_is_not_lost_to_an_older_page(both: bool, page: Any, start:
         page.get_by_role("button", name="存好").click()
     assert (f"在别处加了{NAMES[0]}" in page.inner_text("main")) is not both
     assert NAMES[0] in (folder / "election.toml").read_text("utf-8")
+
+
+def test_the_page_doubts_a_margin_that_the_command_doubts(page: Any, start: Start, tmp_path: Path) -> None:
+    folder = a_desk(tmp_path, names=NAMES, seats=3).folder
+    book = load_workbook(folder / "candidates.xlsx")
+    book.create_sheet("说明")["A1"] = f"{NAMES[3]}已退出"
+    book.save(folder / "candidates.xlsx")
+    page.goto(start(folder).addresses["desk"])
+    page.goto(urljoin(page.url, "/host/people"))
+    said = tally("verify-margin", cwd=folder).err, page.inner_text("#problems")
+    assert ["说的是丁四" in one for one in said] == [True, True]

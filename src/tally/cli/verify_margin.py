@@ -10,14 +10,12 @@ import typer
 from tally.cli.console import Console, ElectionPath, with_console
 from tally.cli.usage import MisuseError
 from tally.domain.message import NOTHING, Message, say
-from tally.domain.problem import warning
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
     from tally.domain.election import Contest, Election
     from tally.domain.kinds import Kind
-    from tally.domain.problem import Problem
     from tally.rules.book import RuleBook
     from tally.rules.candidate_surplus import Surplus
 
@@ -121,13 +119,14 @@ def _of_election(given: str | None, console: Console) -> list[Verdict]:
     from tally.cli.result import show_beside_lists
     from tally.folder.election import read_election
     from tally.folder.location import find_election
+    from tally.records.beside.against_the_list import against_the_list
     from tally.rules.candidate_surplus import contest_surplus, surplus_is_required
     from tally.rules.rulebook import rule_book
 
     election = read_election(find_election(Path(given) if given else None))
     book = rule_book(election)
     show_beside_lists(console, election)
-    console.tell((*election.remarks, *_doubts(election, book)))
+    console.tell((*election.remarks, *against_the_list(election, book)))
     verdicts = []
     for contest in election.contests:
         margin = contest_surplus(book, election, contest)
@@ -154,42 +153,6 @@ def _with_names(sentence: Message, contest: Contest, election: Election) -> Mess
                 "{sentence}\n  其中也是{office}候选人的：{names}", sentence=sentence, office=other.office, names=both
             )
     return sentence
-
-
-def _doubts(election: Election, book: RuleBook) -> Iterator[Problem]:
-    """Yield what speaks against the list whose margin is proved: other files, the roster, the rules, a lock."""
-    from tally.folder.seats_said import settles_seats
-    from tally.folder.set_apart import gone_by_the_list
-    from tally.records.beside.fewer_columns import fewer_columns
-    from tally.records.beside.other_candidates import margin_in_doubt
-    from tally.rules.officers import officer_problems
-
-    yield from [*margin_in_doubt(election), *gone_by_the_list(election)] or fewer_columns(election, book)
-    for path in sorted(path for path in election.folder.glob("[!~.]*") if settles_seats(path.stem) and path.is_file()):
-        from tally.records.loose_texts import another_method
-
-        yield from another_method(path, path.name, election)
-    if any(path.name != "election.toml" for path in election.folder.glob("election*")):
-        from tally.ballots.files.versions import other_versions
-
-        yield from (one for one in other_versions(election, ()) if one.place == "election.toml")
-    for problem, _ in officer_problems(book, election.officers, election.contests):  # perhaps only a signature
-        yield warning(
-            problem.code,
-            problem.place,
-            problem.found,
-            say("是名单下面的签名的，从名单里移走；否则{remedy}", remedy=problem.remedy),
-            problem.rule,
-        )
-    if election.roster or election.unit.endswith((*book.not_for_units,)):  # another book asks another margin
-        from tally.rules.checks.run import run
-
-        found = run(election, book, after=False, only=("E1", "scope"))
-        yield from (one.problem() for one in found if one.code in ("T279", "T434"))
-    if any(election.folder.glob("*~*")):
-        from tally.records.beside.superseded import unsaved
-
-        yield from unsaved(election.folder, (file.path for file in election.inputs))
 
 
 def _verdict(contest_id: str | None, office: str, margin: Surplus, *, waived: bool, required: bool = True) -> Verdict:

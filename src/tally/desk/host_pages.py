@@ -24,6 +24,7 @@ from tally.domain.message import Message, say
 from tally.domain.problem import Problems, error, refuse
 from tally.folder.election import FILE
 from tally.records.atomic import SEAL, refuse_sealed, write_atomically
+from tally.records.beside.against_the_list import against_the_list
 from tally.rules.candidate_surplus import contest_surplus
 from tally.rules.meeting import contest_quorum, election_quorum, voted, without_quorum
 from tally.rules.rulebook import rule_book
@@ -114,7 +115,8 @@ class HostPages:
             listed.append({"office": contest.get("office", ""), "sheet": sheet, "shown": shown, "surplus": surplus,
                            "respelt": spelt})  # fmt: skip
         opened = f"{fingerprint(self.desk.folder, document.get('contest', []))}:{token_hex(4)}"
-        return self.pages.show("people.html", contests=listed, opened=opened, problems=self._problems())
+        doubts = self.pages.problems(against_the_list(election, rule_book(election))) if election else []
+        return self.pages.show("people.html", contests=listed, opened=opened, problems=[*self._problems(), *doubts])
 
     def take_people(self, request: Request, answers: Answers) -> Response:
         """Write the candidates into their workbook, unless another page or program has changed them since (T846)."""

@@ -1,7 +1,7 @@
 """Train the small net that names signs on scanned ballots, and write its weights: src/tally/scanning/signs.npz.
 
 It learns from the hands of `tests/hands.npz` that `hands.learnt` names and from signs drawn by program; the other hands
-choose how sure it must be and say how well it does (`make scans`). Takes a few minutes on one core.
+choose how sure it must be and say how well it does (`make scans`). Takes ten minutes on one core.
 """
 
 from __future__ import annotations
@@ -16,13 +16,14 @@ from sklearn.neural_network import MLPClassifier
 ROOT = Path(__file__).parents[1]
 sys.path[:0] = [str(ROOT / "tests")]
 
+from amended_signs import AMENDED
 from hands import Hand, drawn_hand, hands, inked, learnt
 from tally.scanning.sheet import SCALE
 from tally.scanning.signs import SIGNS, WEIGHTS, describe
 
-ROUNDS, SAMPLES, MADE_UP, NEURONS, SEED = 100, 1000, 12, 192, 20261222  # signs and made-up hands are of one round
-SHARES = {"○": 0.27, "×": 0.25, "√": 0.08, "?": 0.4}
-BY_PROGRAM = {"○": 0.3, "×": 0.65, "√": 0.6, "?": 0.7}  # the share of them that no person drew
+ROUNDS, SAMPLES, MADE_UP, NEURONS, SEED = 130, 1000, 12, 256, 20261222  # signs and made-up hands are of one round
+SHARES = {"○": 0.42, "×": 0.3, "√": 0.08, "?": 0.5}
+BY_PROGRAM = {"○": 0.2, "×": 0.65, "√": 0.6, "?": 0.7}  # the share of them that no person drew
 
 
 def main() -> None:
@@ -46,7 +47,7 @@ def examples(random: np.random.Generator) -> tuple[np.ndarray, np.ndarray]:
 
 def variant(sign: str, known: list[Hand], made_up: list[Hand], random: np.random.Generator) -> np.ndarray:
     """Return somebody's sign, mirrored or turned where it stays the same; no sign is also one drawn over another,
-    and a × that stands upright."""
+    a × that stands upright, and all that is `AMENDED`."""
 
     def any_one(sign: str) -> np.ndarray:
         people = [hand for hand in (made_up if random.random() < BY_PROGRAM[sign] else known) if sign in hand.signs]
@@ -55,6 +56,8 @@ def variant(sign: str, known: list[Hand], made_up: list[Hand], random: np.random
         drawn = drawn[:, ::-1] if sign != "√" and random.random() < 0.4 else drawn
         return np.ascontiguousarray(np.rot90(drawn, random.integers(4)) if sign == "○" else drawn)
 
+    if sign == "?" and random.random() < 0.3:
+        return [*AMENDED.values()][random.integers(len(AMENDED))](any_one, random)
     chance = random.random()
     if sign != "?" or chance > 0.18:
         return any_one(sign)

@@ -64,9 +64,9 @@ def drawn_hand(random: np.random.Generator, name: str = "drawn") -> Hand:
             for x, y in ((0.1, 0.1), (0.9, 0.9), (0.9, 0.1), (0.1, 0.9))
         )
         if not looped:
-            return [_bent(a, b, random.normal(0, curve)), _bent(c, d, random.normal(0, curve))]
-        via = _bent(b, c, random.normal(0.1, 0.1))
-        stroke = [*_bent(a, b, 0.03), *via, *_bent(c, d, random.normal(0, 0.05))]
+            return [bent(a, b, random.normal(0, curve)), bent(c, d, random.normal(0, curve))]
+        via = bent(b, c, random.normal(0.1, 0.1))
+        stroke = [*bent(a, b, 0.03), *via, *bent(c, d, random.normal(0, 0.05))]
         return [stroke if side else [(1 - x, y) for x, y in stroke]]
 
     round_, start, drift = random.uniform(0.93, 1.25), random.uniform(0, 2 * np.pi), random.normal(0, 0.1)
@@ -83,13 +83,13 @@ def drawn_hand(random: np.random.Generator, name: str = "drawn") -> Hand:
     def tick() -> list[Points]:
         low = (random.uniform(0.2, 0.45), random.uniform(0.8, 0.95))
         start = (random.uniform(0.02, 0.2), random.uniform(0.3, 0.75))
-        return [[*_bent(start, low, random.normal(0, 0.08)), *_bent(low, (0.95, random.uniform(0, 0.3)), 0.08)]]
+        return [[*bent(start, low, random.normal(0, 0.08)), *bent(low, (0.95, random.uniform(0, 0.3)), 0.08)]]
 
     signs = {
-        "○": [_away(ring()) for _ in range(4)],
-        "×": [_away(cross()) for _ in range(4)],
-        "√": [_away(tick()) for _ in range(2)],
-        "?": [_away(_slip(random, cross, tick)) for _ in range(6)],
+        "○": [drawn_along(ring()) for _ in range(4)],
+        "×": [drawn_along(cross()) for _ in range(4)],
+        "√": [drawn_along(tick()) for _ in range(2)],
+        "?": [drawn_along(_slip(random, cross, tick)) for _ in range(6)],
     }
     return Hand(name, signs)
 
@@ -99,7 +99,7 @@ def _slip(random: np.random.Generator, cross, tick) -> list[Points]:
     turns = np.linspace(0, 2 * np.pi, 24) + random.uniform(0, 6)
     ring = [(0.5 + 0.42 * np.cos(turn), 0.5 + 0.42 * np.sin(turn)) for turn in turns]
     scribble = [(random.uniform(0, 1), random.uniform(0, 1)) for _ in range(random.integers(6, 14))]
-    line = _bent((random.uniform(0, 0.3), random.uniform(0, 1)), (random.uniform(0.7, 1), random.uniform(0, 1)), 0.05)
+    line = bent((random.uniform(0, 0.3), random.uniform(0, 1)), (random.uniform(0.7, 1), random.uniform(0, 1)), 0.05)
     corners = [(0.5, 0.05), (0.95, 0.9), (0.05, 0.9), (0.5, 0.05)]
     half = ring[: random.integers(8, 15)]
     kinds = (
@@ -114,13 +114,13 @@ def _slip(random: np.random.Generator, cross, tick) -> list[Points]:
         [*cross(), line],
         [corners],
         [half],
-        [_bent((0.1, 0.2), (0.9, 0.2), 0.1), _bent((0.5, 0.2), (0.5, 0.95), 0.1)],
+        [bent((0.1, 0.2), (0.9, 0.2), 0.1), bent((0.5, 0.2), (0.5, 0.95), 0.1)],
         [[(0.05, 0.1), (0.95, 0.9), (0.05, 0.9), (0.95, 0.1)]],
     )
     return list(kinds[random.integers(len(kinds))])
 
 
-def _bent(start: tuple[float, float], end: tuple[float, float], by: float) -> Points:
+def bent(start: tuple[float, float], end: tuple[float, float], by: float) -> Points:
     (a, b), (c, d) = start, end
     return [
         (a + (c - a) * t + by * np.sin(np.pi * t) * (d - b), b + (d - b) * t - by * np.sin(np.pi * t) * (c - a))
@@ -128,7 +128,7 @@ def _bent(start: tuple[float, float], end: tuple[float, float], by: float) -> Po
     ]
 
 
-def _away(strokes: list[Points]) -> Array:
+def drawn_along(strokes: list[Points]) -> Array:
     picture = Image.new("L", (SIDE, SIDE), 1)
     draw = ImageDraw.Draw(picture)
     for stroke in strokes:

@@ -3,31 +3,33 @@
 from __future__ import annotations
 
 import errno
+from dataclasses import replace
 
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, error
 
 _REASONS = {
-    errno.ENOENT: say("没有这个文件或文件夹"),
-    errno.EISDIR: say("这是一个文件夹"),
-    errno.ENOTDIR: say("路径里有一段不是文件夹"),
-    errno.EEXIST: say("已有同名的文件"),
-    errno.ENAMETOOLONG: say("名称太长"),
-    errno.EADDRINUSE: say("端口被别的程序占着"),
-    errno.EADDRNOTAVAIL: say("不是这台电脑的地址"),
-    **dict.fromkeys((errno.EACCES, errno.EPERM, errno.EROFS), say("没有权限")),
-    **dict.fromkeys((errno.ENOSPC, errno.EDQUOT), say("磁盘已满")),
+    errno.ENOENT: say("没有这个文件或文件夹（{words}）", words=""),
+    errno.EISDIR: say("这是一个文件夹（{words}）", words=""),
+    errno.ENOTDIR: say("路径里有一段不是文件夹（{words}）", words=""),
+    errno.EEXIST: say("已有同名的文件（{words}）", words=""),
+    errno.ENAMETOOLONG: say("名称太长（{words}）", words=""),
+    errno.EADDRINUSE: say("端口被别的程序占着（{words}）", words=""),
+    errno.EADDRNOTAVAIL: say("不是这台电脑的地址（{words}）", words=""),
+    **dict.fromkeys((errno.EACCES, errno.EPERM, errno.EROFS), say("没有权限（{words}）", words="")),
+    **dict.fromkeys((errno.ENOSPC, errno.EDQUOT), say("磁盘已满（{words}）", words="")),
 }
 
 
 def reason_of(failure: Exception) -> Message | str:
-    """Return why the system refused: the usual reasons in people's language, the others in its own words.
+    """Return why the system refused: its own words, which whoever helps can look up; the usual ones in Chinese too.
 
     >>> str(reason_of(FileNotFoundError(errno.ENOENT, "No such file"))), reason_of(OSError(errno.EIO, "I/O error"))
-    ('没有这个文件或文件夹', 'I/O error')
+    ('没有这个文件或文件夹（No such file）', 'I/O error')
     """
     if isinstance(failure, OSError) and failure.strerror:
-        return _REASONS.get(failure.errno or 0, failure.strerror)
+        usual = _REASONS.get(failure.errno or 0)
+        return replace(usual, values={"words": failure.strerror}) if usual else failure.strerror
     return str(failure) or type(failure).__name__
 
 

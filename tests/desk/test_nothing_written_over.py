@@ -95,6 +95,9 @@ def test_a_ruling_by_hand_is_not_taken_back_by_a_stray_key(page: Any, start: Sta
     page.once("dialog", lambda dialog: (asked.append(dialog.message), dialog.dismiss()))
     press(page, "Backspace")
     page.reload()
+    assert not asked
+    page.get_by_role("button", name="收回").click()
+    page.reload()
     assert (len(rulings_in(folder)), "确定收回" in asked[0]) == (1, True)
     page.once("dialog", lambda dialog: dialog.accept())
     with page.expect_navigation():

@@ -15,9 +15,14 @@ if ("waits" in document.body.dataset) setTimeout(() => location.reload(), 10000)
 let sent = false; // a key pressed twice decides once
 // ⌫ undoes what was just decided here. Another's ruling may be of a ballot that this page would never ask about again.
 const own = JSON.parse(sessionStorage.getItem("decided") ?? "[]");
+const placeOf = (form) => ["contest", "ballot", "column"].map((part) => form.elements[part]?.value).join("|");
+const undo = document.querySelector("[data-key=Backspace]");
+if (undo && !own.includes(placeOf(undo.form))) {
+  delete undo.dataset.key; // a question would not do: whoever types goes on with Enter
+  undo.querySelector("kbd").remove();
+}
 addEventListener("submit", (event) => {
-  const { elements, dataset, id } = event.target;
-  const place = ["contest", "ballot", "column"].map((part) => elements[part]?.value).join("|");
+  const { dataset, id } = event.target, place = placeOf(event.target);
   if (sent || (dataset.sure && !own.includes(place) && !confirm(dataset.sure))) return event.preventDefault();
   if (id === "decide") sessionStorage.setItem("decided", JSON.stringify([...own, place]));
   sent = true;

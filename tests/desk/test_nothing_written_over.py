@@ -67,6 +67,14 @@ def test_a_mark_stays_with_its_person(mark: str, whose: int, order: Sequence[int
     assert marked == [NAMES[whose]] * (whose in order)
 
 
+def test_spaces_in_a_font_of_their_own_are_no_run_of_their_own(tmp_path: Path) -> None:
+    struck = InlineFont(strike=True)
+    spaced = CellRichText(TextBlock(struck, "白"), TextBlock(InlineFont(rFont="Times"), "  "), TextBlock(struck, "露"))
+    a_list(tmp_path, lambda sheet: sheet.cell(2, 1, spaced))
+    runs = saved(tmp_path, [(name, "女") for name in ("白  露", *NAMES[1:])])["A2"].value
+    assert [(run.text, run.font.strike) for run in runs] == [("白  ", True), ("露", True)]
+
+
 def test_a_name_that_is_put_right_keeps_its_mark(tmp_path: Path) -> None:
     a_list(tmp_path, lambda sheet: sheet.cell(3, 5, "已退出"))
     sheet = saved(tmp_path, [(name, "") for name in (NAMES[0], "乙贰", *NAMES[2:])])

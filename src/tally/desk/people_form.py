@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from tally.desk.answers import Answers
-from tally.desk.people_rows import put_people, text_of
+from tally.desk.people_rows import keep_spaces, put_people, text_of
 from tally.documents.folders.scaffold import candidate_headings
 from tally.domain.frozen import frozen
 from tally.domain.problem import Problems
@@ -85,6 +85,8 @@ def write_people(folder: Path, contests: Sequence[Mapping[str, Any]], answers: A
             for column, heading in enumerate(candidate_headings(), start=1):
                 sheet.cell(head, column, heading)
         put_people(sheet, head, sent, next((at for at, text in shown.headings.items() if text in NAMES), 0))
+        for one in workbook.worksheets:
+            keep_spaces(one)
         with replaced_atomically(folder / file) as temporary:
             workbook.save(temporary)
 

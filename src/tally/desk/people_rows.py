@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from copy import copy
 from itertools import chain, count
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, cast
 
 from tally.documents.workbooks import keep_text
 from tally.domain.frozen import frozen
@@ -90,6 +90,22 @@ def _fill(sheet: Worksheet, number: int, row: _Row) -> None:
         if isinstance(cell := sheet.cell(number, column), Cell):  # not part of one that is merged downwards
             cell.value, cell.comment, cell.font, cell.fill = value, comment, font, fill
             keep_text(cell)
+
+
+def keep_spaces(sheet: Worksheet) -> None:
+    """Give spaces that have a font of their own (白　露) to the characters before them: openpyxl writes such a run
+    without `xml:space`, so that whoever reads it may find it empty."""
+    from openpyxl.cell.rich_text import CellRichText, TextBlock
+
+    for cell in (cell for row in sheet.iter_rows() for cell in row if isinstance(cell.value, CellRichText)):
+        runs: list[Any] = []
+        for run in cast("CellRichText", cell.value):
+            if str(run).strip():
+                runs.append(run)
+            elif runs:
+                text = f"{runs[-1]}{run}"
+                runs[-1] = TextBlock(runs[-1].font, text) if isinstance(runs[-1], TextBlock) else text
+        sheet[cell.coordinate] = CellRichText(runs) if runs else None
 
 
 def text_of(value: object) -> str:

@@ -12,7 +12,7 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.folder.seats_said import settles_seats
 from tally.folder.set_apart import gone_by_the_list
-from tally.records.beside.fewer_columns import fewer_columns
+from tally.records.beside.fewer_in_the_entry import fewer_in_the_entry
 from tally.records.beside.other_candidates import margin_in_doubt
 from tally.rules.book import RuleBook
 from tally.rules.officers import officer_problems
@@ -20,7 +20,7 @@ from tally.rules.officers import officer_problems
 
 def against_the_list(election: Election, book: RuleBook) -> Iterator[Problem]:
     """Yield what speaks against the list whose margin is proved: other files, the roster, the rules, a lock."""
-    yield from [*margin_in_doubt(election), *gone_by_the_list(election)] or fewer_columns(election, book)
+    yield from [*margin_in_doubt(election), *gone_by_the_list(election)] or fewer_in_the_entry(election, book)
     for path in sorted(path for path in election.folder.glob("[!~.]*") if settles_seats(path.stem) and path.is_file()):
         from tally.records.loose_texts import another_method
 

@@ -41,7 +41,6 @@ _SHORT, _SMALL = 4096, 1 << 18  # bytes; a longer text is a speech or a method
 _FILES, _FEW = 8, 2  # looked into; people whom a later list lacks
 _HEADED_WITHIN = 8  # rows
 _NAME = 20  # characters
-_REMEDY = say("退出的，写 withdrawn，再核对差额；没有退出的，不用改")
 
 
 def margin_in_doubt(election: Election, asked_about: Collection[str] = ()) -> Iterator[Problem]:
@@ -70,9 +69,14 @@ def margin_in_doubt(election: Election, asked_about: Collection[str] = ()) -> It
             barred = (ROSTER, _barred(contest, election)), (row, by_their_lives)
             for where, names in (*_gone(contest, notes, lists), *barred):
                 if len(names) > spare and not any(name_key(name) in asked_about for name in names):
-                    found = say("照这里，{names}不再是{office}候选人，差额就不够了", names=names, office=contest.office)
-                    found = say("写着“{text}”：{found}", text=words, found=found) if where == row else found
-                    yield warning("T885", where, found, _REMEDY, margin.rule)
+                    yield stands_no_longer(where, names, contest, margin, words if where == row else "")
+
+
+def stands_no_longer(where: str, names: tuple[str, ...], contest: Contest, margin: Surplus, words: str = "") -> Problem:
+    """Return that by a place, and perhaps by some `words` there, too few candidates are left (T885)."""
+    found = say("照这里，{names}不再是{office}候选人，差额就不够了", names=names, office=contest.office)
+    found = say("写着“{text}”：{found}", text=words, found=found) if words else found
+    return warning("T885", where, found, say("退出的，写 withdrawn，再核对差额；没有退出的，不用改"), margin.rule)
 
 
 def _fewer_nominated(contest: Contest, margin: Surplus) -> Iterator[Problem]:

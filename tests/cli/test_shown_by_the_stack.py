@@ -154,3 +154,13 @@ def test_notes_in_the_list_of_pages_are_said(tmp_path: Path) -> None:
     book.save(path)
     said = tally("count", "scan/ballots.xlsx", cwd=tmp_path).err
     assert "票号1、3、5的一行另有记号或文字，计票时没有照它改：“票上写着作废”、“无效”、划了线" in said
+
+
+def test_words_added_to_what_was_read_are_said(tmp_path: Path) -> None:
+    scanned(tmp_path, filled(tmp_path)[1])
+    book = openpyxl.load_workbook(path := tmp_path / "scan" / "ballots.xlsx")
+    pages = book["页"]
+    pages["E2"], pages["E4"], pages["E5"] = f"{pages['E2'].value} 作废", "撕毁了", f"{pages['E5'].value} 已核"
+    book.save(path)
+    said = tally("count", "scan/ballots.xlsx", cwd=tmp_path).err
+    assert "票号1、3的一行另有记号或文字，计票时没有照它改：“作废”、“撕毁了”" in said

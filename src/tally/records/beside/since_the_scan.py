@@ -17,6 +17,7 @@ from tally.domain.legend import Legend, read_mark
 from tally.domain.message import Message, say
 from tally.domain.problem import SHOWN, Problem, Problems, place, warning
 from tally.domain.recorded import Record
+from tally.domain.regex import regex
 from tally.domain.text_width import quoted
 from tally.sheets.parquet import COLUMNAR
 from tally.sheets.table import Flaw, Table
@@ -24,6 +25,7 @@ from tally.sheets.workbook import Workbook, open_workbook
 
 FOUND = "情况"  # the heading in the sheet 页 under which stands what was read
 _READ_AS, _EMPTY, _UNCLEAR = "读作 ", "－", "?"
+_AS_READ = regex(r"读作 ([^、○×√?－]{1,40}[○×√?－]、?)+")
 _OF_THE_SCAN = (FILE, PAGE, OFFICE, NUMBER_HEADING, FOUND, SAME_STROKES, DIGEST)
 _SHEETS = 8  # that are looked at
 
@@ -70,7 +72,8 @@ def _noted_beside_pages(pages: Table) -> Iterator[Problem]:
     notes: dict[str, str | Message] = {}
     for at, row in enumerate(pages.rows[head + 1 :], head + 1):
         own = (text for heading, text in zip_longest(headings, row, fillvalue="") if heading not in _OF_THE_SCAN)
-        words = " ".join(filter(None, map(str.strip, (*own, comments.get(at, "")))))
+        added = _AS_READ.sub("", pages.text(at, headings.index(FOUND))) if FOUND in headings else ""
+        words = " ".join(filter(None, map(str.strip, (added, *own, comments.get(at, "")))))
         if (number := pages.text(at, headings.index(NUMBER_HEADING))) and (at in struck or not is_commonplace(words)):
             notes[number] = say("划了线") if at in struck else f"“{quoted(words)}”"
     if notes:

@@ -25,6 +25,8 @@ form.addEventListener("paste", (event) => {
   const columns = own?.map((cell, at) => (own.indexOf(cell) === at ? headings.indexOf(cell) : -1));
   const numbered = !own && !column && rows.every((cells) => cells.length > 1 && /^\d*$/.test(cells[0].trim()));
   const left = [];
+  const named = columns ? columns.indexOf(0) : column ? -1 : Number(numbered);
+  if (named >= 0) follow(sheet, first, rows.map((cells) => cells[named] ?? ""));
   rows.forEach((cells, at) => {
     const line = sheet.rows[first + at] ?? added(sheet);
     cells.slice(numbered ? 1 : 0).forEach((text, cell) => {
@@ -40,6 +42,20 @@ form.addEventListener("paste", (event) => {
   tell(notice.previousElementSibling, whole ? below.filter(Boolean).join("、") : "");
   keep();
 });
+
+// Names pasted in another order take their posts and remarks along: 已退出 must not fall on the next one.
+function follow(sheet, first, names) {
+  const fields = (line) => [...line.querySelectorAll("input")];
+  const before = [...sheet.rows].slice(1).map((line) => fields(line).map((field) => field.value));
+  const pasted = names.map(bare), free = new Set(before);
+  pasted.forEach((name, at) => {
+    const here = before[first + at - 1] ?? [""];
+    const own = name && [here, ...free].find((cells) => free.has(cells) && bare(cells[0]) === name);
+    free.delete(own);
+    if (!own && !pasted.includes(bare(here[0]))) return; // a name was put right
+    fields(sheet.rows[first + at] ?? added(sheet)).forEach((field, cell) => (field.value = own?.[cell] ?? ""));
+  });
+}
 
 function tell(notice, what) {
   notice.querySelector("span").textContent = what;

@@ -13,18 +13,19 @@ from tally.desk.desk import FIRST, SECOND, SETTLED
 from tally.desk.typed import Form, TypedBallot, rows
 from tally.domain.message import Message, say
 from tally.domain.problem import place
-from tally.double_entry.elected_by import Person, elected_by
+from tally.double_entry.elected_by import overturned
 from tally.double_entry.settlement import agreed_ballots
 from tally.records.atomic import refuse_sealed, write_atomically
 from tally.records.printed.paper_index import said_before
 from tally.records.printed.printed_order import last_order
 from tally.records.store import ENTRIES
-from tally.records.typing_doubts import TypingDoubt
+from tally.records.typing_doubts import Open, TypingDoubt
 from tally.records.vote_chain import OUT
 
 if TYPE_CHECKING:
     from tally.desk.desk import Desk
     from tally.desk.entries import Entries
+    from tally.domain.ballot import Batch
     from tally.domain.election import Contest
 
 DISPUTED = "disputed.json"  # by file and by the other computer's mark of a ballot, the line that has its number here
@@ -36,10 +37,10 @@ def typing_doubts(desk: Desk) -> list[TypingDoubt]:
 
 
 def _of_contest(desk: Desk, contest: Contest) -> Iterator[TypingDoubt]:
-    yield TypingDoubt("T613", contest.office, (*_overturned(desk, contest),))
-    yield TypingDoubt("T613", contest.office, _against_both(desk, contest), SETTLED)
+    yield TypingDoubt(Open.CHANGED_SINCE, contest.office, (*_changed_since(desk, contest),))
+    yield TypingDoubt(Open.AGAINST_BOTH, contest.office, _against_both(desk, contest))
     yield TypingDoubt(
-        "T322", contest.office, () if desk.is_double(contest) else _by_two(desk.typed(contest, FIRST)), FIRST
+        Open.TWO_PAGES, contest.office, () if desk.is_double(contest) else _by_two(desk.typed(contest, FIRST)), FIRST
     )
     for typist in (FIRST, SECOND, SETTLED):
         entries = desk.typed(contest, typist)
@@ -47,13 +48,13 @@ def _of_contest(desk: Desk, contest: Contest) -> Iterator[TypingDoubt]:
         moved = {*entries.in_another_order(Form.of(contest))}
         if moved and unlike_the_paper(desk.folder, contest):  # it is the screen of now that the ballot is not like
             moved ^= entries.ballots.keys()
-        yield TypingDoubt("T219", contest.office, (*sorted(moved),), typist)
-        yield TypingDoubt("T869", place(contest.office, entries.file), (*blank,))
+        yield TypingDoubt(Open.OTHER_ORDER, contest.office, (*sorted(moved),), typist)
+        yield TypingDoubt(Open.OTHER_BLANKS, place(contest.office, entries.file), (*blank,))
         yield disputed(desk.folder, entries)
-        yield TypingDoubt("T852", entries.file, desk.log(contest, typist).overwritten(), typist)
+        yield TypingDoubt(Open.OVERWRITTEN, entries.file, desk.log(contest, typist).overwritten())
         for problem in entries.problems:  # a line without a number has left a gap, which the count finds
             if isinstance(number := problem.found.values.get("number"), int):
-                yield TypingDoubt("T840", problem.place, (number,))
+                yield TypingDoubt(Open.BY_HAND, problem.place, (number,))
 
 
 def _by_two(entries: Entries) -> tuple[int, ...]:
@@ -73,7 +74,7 @@ def unlike_the_paper(folder: Path, contest: Contest) -> Message | None:
     return None
 
 
-def _overturned(desk: Desk, contest: Contest) -> Iterator[int]:
+def _changed_since(desk: Desk, contest: Contest) -> Iterator[int]:
     """Yield where one typist has come to agree with the other, against what was settled from the paper."""
     first, second, third = (desk.typed(contest, typist) for typist in (FIRST, SECOND, SETTLED))
     for number in sorted(desk.both(contest) & third.ballots.keys()):
@@ -92,19 +93,23 @@ def _against_both(desk: Desk, contest: Contest) -> tuple[int, ...]:
     if first == standing or second == standing or first.keys() != second.keys():
         return ()
 
-    def elected(entry: Mapping[int, TypedBallot]) -> set[Person] | None:
+    def pile(entry: Mapping[int, TypedBallot]) -> Batch | None:
         table = rows([replace(entry[number], number=number) for number in sorted(entry)], form)
         read = agreed_ballots(contest, [*map(tuple, table)], election, [])
-        return elected_by(election, contest, [read.batch]) if read and read.batch else None
+        return read.batch if read else None
 
-    settled = (number for number in sorted(first) if first[number] != second[number])
-    return (*settled,) if elected(first) == elected(second) not in (None, elected(standing)) else ()
+    agreed, one, other = map(pile, (standing, first, second))
+    if agreed and one and other and overturned(election, contest, agreed, ([one], [other])):
+        return (*(number for number in sorted(first) if first[number] != second[number]),)
+    return ()
 
 
 def disputed(folder: Path, entries: Entries) -> TypingDoubt:
     """Return the ballots that another computer has typed too, until each is saved again or the other has room."""
     lines = {line for slip, line in _disputes(folder).get(entries.file, {}).items() if slip not in entries.brought}
-    return TypingDoubt("T852", entries.file, (*sorted(one for one, line in entries.lines.items() if line in lines),))
+    return TypingDoubt(
+        Open.TWO_COMPUTERS, entries.file, (*sorted(one for one, line in entries.lines.items() if line in lines),)
+    )
 
 
 def note_disputes(folder: Path, entries: Entries, numbers: Mapping[str, int]) -> None:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterable, Sequence
 
 from tally.ballots.by_hand.cut_off import CutOff
 from tally.counting.canvass import ranked_people
@@ -17,6 +17,14 @@ def elected_by(election: Election, contest: Contest, piles: Sequence[AnyPile]) -
     """Return whom some piles elect."""
     votes = approvals(election, contest, counted(election, contest, piles))
     return ahead(votes, contest.seats, CutOff.of(election, contest).need())
+
+
+def overturned(
+    election: Election, contest: Contest, agreed: AnyPile, entries: Iterable[Sequence[AnyPile]]
+) -> set[Person]:
+    """Return whose seat hangs on a settlement, where both `entries` elect the same and the `agreed` one others."""
+    one, other = (elected_by(election, contest, piles) for piles in entries)
+    return one ^ elected_by(election, contest, [agreed]) if one == other else set()
 
 
 def counted(election: Election, contest: Contest, piles: Sequence[AnyPile]) -> Count:

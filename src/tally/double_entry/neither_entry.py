@@ -15,7 +15,7 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.remedies import CHECK_THESE_BALLOTS
 from tally.double_entry.difference import Difference, Found
-from tally.double_entry.elected_by import elected_by, named
+from tally.double_entry.elected_by import elected_by, named, overturned
 from tally.double_entry.entry import Entry, Typed
 
 _SIGNING_OFF = frozenset({"√", "同意", "是"})  # approve where other signs are read, and also say "checked"
@@ -95,11 +95,8 @@ def elects_as_neither(
 ) -> Iterator[Problem]:
     """Warn where both entries elect the same people and the agreed one others (T613). Both typists may have slipped;
     or both lie a row off, and the papers that were looked up were not those of the rows."""
-    piles = ([agreed], *(entry.batches[contest.id] for entry in entries))
-    own, one, other = (elected_by(election, contest, some) for some in piles)
-    if one == other != own:
-        names = named(contest, one ^ own)
-        said = say("{names}是否当选，两份录入本来相同，核定以后却变了", names=names)
+    if people := overturned(election, contest, agreed, (entry.batches[contest.id] for entry in entries)):
+        said = say("{names}是否当选，两份录入本来相同，核定以后却变了", names=named(contest, people))
         remedy = say("可能两份都错了位：再对照差异后面的几张和最后一张；都相符的，不用改")
         yield warning("T613", contest.office, said, remedy)
 

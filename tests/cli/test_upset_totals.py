@@ -6,11 +6,18 @@ import re
 from collections.abc import Callable
 from pathlib import Path
 from random import Random
+from types import SimpleNamespace
+from typing import Any, cast
 
 import pytest
 
 from building import a_folder, a_workbook
 from running import tally
+from tally.domain.count import Count
+from tally.domain.message import say
+from tally.domain.problem import FEW, warning
+from tally.domain.remedies import CHECK_THE_PILE, CHECK_THESE_BALLOTS
+from tally.records.questions.one_slip import under_their_slips
 
 pytestmark = pytest.mark.long
 
@@ -72,3 +79,15 @@ def test_a_slip_of_another_sheet_explains_no_total(tmp_path: Path) -> None:
     a_workbook(folder / "一组.xlsx", {"党委委员": first})
     a_workbook(folder / "二组.xlsx", {"党委委员": [first[0], *second]})
     assert {*heads(tally("count", "一组.xlsx", "二组.xlsx", cwd=tmp_path).err)} >= {"T857", "T684"}
+
+
+@pytest.mark.parametrize(("rows", "leads"), [(FEW - 1, "T880"), (FEW, "T684")])
+def test_how_many_untyped_rows_explain_an_unlike_pile(rows: int, leads: str) -> None:
+    result = SimpleNamespace(
+        piles=[SimpleNamespace(name="b.xlsx › 党委委员", teams={}, count=Count.zero("dw", 9))],
+        contest=SimpleNamespace(id="dw", office="党委委员"),
+    )
+    untyped = warning("T684", "b.xlsx › 党委委员 › A9", say("{count}", count=rows), CHECK_THESE_BALLOTS)
+    unlike = warning("T880", "b.xlsx › 党委委员", say("不像"), CHECK_THE_PILE)
+    said = under_their_slips(cast(Any, SimpleNamespace(results=[result])), [untyped, unlike])
+    assert (said[-1].code, [one.code for one in said[-1].traces]) == (leads, ["T880"] * (leads == "T684"))

@@ -10,7 +10,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problem, error
-from tally.folder.columns import Column, Row, nameless, read_rows
+from tally.folder.columns import Column, Row, Rows, nameless, read_rows
 from tally.names.normalise import Name, normalise
 from tally.sheets.table import Table
 
@@ -80,7 +80,11 @@ def person_rows(table: Table, columns: Sequence[Column], problems: list[Problem]
 
     Problems: T251–T256 (columns), T260 a row without a name, T261 a name twice.
     """
-    sheet = read_rows(table, columns)
+    return people_of(table, read_rows(table, columns), problems)
+
+
+def people_of(table: Table, sheet: Rows, problems: list[Problem]) -> Iterator[tuple[Row, Name]]:
+    """The same of rows that were read already."""
     problems += sheet.problems
     seen: set[str] = set()
     for row in sheet.rows:

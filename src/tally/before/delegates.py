@@ -1,7 +1,4 @@
-"""Delegates by electing unit (党代表, DJ1–DJ5): the margin of each unit, women's share, structure, the report D19.
-
-Electing units (选举单位) of a congress: their members, seats and candidates, and the margin of each (K13, DJ2).
-"""
+"""Delegates by electing unit (党代表, DJ1–DJ5): the margin of each unit, women's share, structure, the report D19."""
 
 from __future__ import annotations
 
@@ -15,17 +12,17 @@ from tally.before.privacy import by_strokes
 from tally.before.register import Delegate, delegates_of
 from tally.before.settings import Settings
 from tally.before.structure import share_problems, structure_of
+from tally.before.unit_votes import against_their_units
+from tally.before.units import Unit, electing_units
 from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.percent import rate
 from tally.domain.problem import Problem, Problems, error, info, place, refuse
 from tally.domain.setting import Setting, Version
 from tally.folder.candidates import read_name_list
-from tally.folder.columns import Column, read_rows
 from tally.names.normalise import normalise
 from tally.rules.delegates import delegate_number_problem
 from tally.rules.rulebook import load_rule_book
-from tally.sheets.table import Table
 
 FILE = "delegates.toml"
 KIND = "delegates"
@@ -89,7 +86,9 @@ def delegates(path: Path) -> tuple[dict[str, Any], tuple[Problem, ...]]:
     lines = [_unit_line(unit, percent, people) for unit in units]
     structure = structure_of(people, data)
     remarks = [*problems, *_margin_problems(units, percent, file), *share_problems(structure, data, file)]
-    limits = load_rule_book(CONGRESS).delegates
+    book = load_rule_book(CONGRESS)
+    remarks += against_their_units(units, people, book, file) if data["stage"] == "formal" else ()
+    limits = book.delegates
     number = limits and delegate_number_problem(limits, data["allotted"], f"{file} › allotted")
     remarks += [number] if number else []
     overlap = sorted((person.name for person in people if person.key in deputies), key=by_strokes)
@@ -243,28 +242,6 @@ def _person(delegate: Delegate) -> dict[str, Any]:
     }
 
 
-COLUMNS = (
-    Column("unit", ("选举单位", "单位", "unit"), required=True),
-    Column("members", ("党员数", "党员人数", "members")),
-    Column("women", ("女党员数", "女党员", "women")),
-    Column("seats", ("应选名额", "代表名额", "名额", "seats"), required=True),
-    Column("candidates", ("候选人数", "候选人", "推荐人数", "candidates"), required=True),
-    Column("valid", ("有效票", "有效票数", "valid")),
-)
-
-
-@frozen
-class Unit:
-    """One electing unit (选举单位)."""
-
-    name: str
-    seats: int
-    candidates: int
-    members: int | None = None
-    women: int | None = None
-    valid: int | None = None
-
-
 def margin_holds(seats: int, candidates: int, percent: int = 20) -> bool:
     """Whether a unit has candidates enough: at least `percent` more than its seats (K13, DJ2).
 
@@ -281,59 +258,3 @@ def least_candidates(seats: int, percent: int = 20) -> int:
     (8, 6, 13)
     """
     return seats + -(-percent * seats // 100)
-
-
-def electing_units(settings: Settings) -> tuple[Unit, ...]:
-    """Read the sheet that key `units` of a settings file names, none where it cannot be read; notes its problems.
-
-    Problems: T251–T256 (columns), T737 a cell that is no whole number, T775 a unit without a name or twice, T776 more
-    women than members.
-    """
-    if "units" not in settings.values:
-        return ()
-    table = settings.table(settings.values["units"], "units", "units")
-    if table is None:
-        return ()
-    sheet = read_rows(table, COLUMNS)
-    settings.problems += sheet.problems
-    units: dict[str, Unit] = {}
-    for row in sheet.rows:
-        name = "".join(row["unit"].split())
-        numbers: dict[str, int] = {}
-        for column in COLUMNS[1:]:
-            text = row[column.key]
-            if column.key not in row.columns or (not text and not column.required):
-                continue
-            number = whole_number(text)
-            if number is None:
-                where = table.place(row.number, row.columns[column.key])
-                settings.problems.append(
-                    error("T737", where, say("“{text}”不是整数", text=text[:20]), say("填整数；不要留空"))
-                )
-            else:
-                numbers[column.key] = number
-        settings.problems += _unit_problems(table, row.number, name, numbers, units)
-        if {"seats", "candidates"} <= numbers.keys():
-            units.setdefault(name, Unit(name, **numbers))
-    return tuple(units.values())
-
-
-def _unit_problems(
-    table: Table, row: int, name: str, numbers: Mapping[str, int], units: Mapping[str, Unit]
-) -> list[Problem]:
-    where = table.place(row)
-    problems = []
-    if not name or name in units:
-        problems.append(
-            error("T775", where, say("选举单位“{name}”为空或写了两行", name=name), say("每个选举单位写一行"))
-        )
-    if numbers.get("women", 0) > numbers.get("members", numbers.get("women", 0)):
-        problems.append(
-            error(
-                "T776",
-                where,
-                say("女党员{women}名，多于党员{members}名", women=numbers["women"], members=numbers["members"]),
-                say("核对党员数"),
-            )
-        )
-    return problems

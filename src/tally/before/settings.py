@@ -8,11 +8,12 @@ from pathlib import Path
 from typing import Any
 
 from tally.domain.message import say
-from tally.domain.problem import Problems, error, place
+from tally.domain.problem import Problems, error, place, warning
 from tally.folder.settings_file import SettingsFile
 from tally.rules.book import RuleBook
 from tally.rules.rulebook import load_rule_book
 from tally.settings.toml_file import misnamed
+from tally.sheets.table import Table
 
 ELECTION = "election.toml"
 CODES = {"T102": "T701", "T120": "T702"}
@@ -37,6 +38,18 @@ class Settings(SettingsFile):
     def __init__(self, path: Path, shape: Any) -> None:
         """Read the file; raises `Problems`: T701 not TOML. T702 is a date without its year or that does not exist."""
         super().__init__(path, shape, codes=CODES)
+
+    def table(self, written: str, role: str, path: str) -> Table | None:
+        """Read a sheet, and warn of one beside it that is called a version of it, 单位（更正） (T873)."""
+        from tally.ballots.files.versions import called
+
+        if table := super().table(written, role, path):
+            for other in self.sheets.get(table.file, ()):
+                if other != table.sheet and called(f"{other}.sheet") == called(f"{table.sheet}.sheet"):
+                    found = say("读的是工作表“{sheet}”，这一张没有读入", sheet=table.sheet)
+                    remedy = say("这一张才是改好的，在 {file} 里写它的名称", file=self.file)
+                    self.problems.append(warning("T873", place(table.file, other), found, remedy))
+        return table
 
     def keep_apart(self) -> None:
         """Refuse (T788) settings in an election's folder: what informs and what elects are kept and deleted apart."""

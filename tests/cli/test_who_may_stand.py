@@ -75,3 +75,14 @@ def test_a_bar_among_awards_and_punishments(awards: str, said: bool, tmp_path: P
 )
 def test_an_example_left_in_the_form(names: tuple[str, ...], said: bool, tmp_path: Path) -> None:
     assert ("T278" in tally("verify-margin", cwd=a_folder(tmp_path, names=names)).err) is said
+
+
+@pytest.mark.parametrize("measure", ["留党察看一年", "留党察看（2年）"])
+def test_probation_as_its_decision_words_it(measure: str, tmp_path: Path) -> None:
+    a_folder(tmp_path)
+    a_workbook(
+        tmp_path / "roster.xlsx",
+        {"名册": [("姓名", "处分或措施"), (NAMES[0], measure), *((f"赵{one}", "") for one in "甲乙丙丁戊己庚辛壬癸")]},
+    )
+    said = tally("verify-margin", cwd=tmp_path).err
+    assert ("T271" in said, "按名册没有被选举权：留党察看" in said) == (False, True), said

@@ -15,6 +15,7 @@ from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.people import YEAR, Candidate, Person, TeamMember
 from tally.domain.problem import Problem, Problems, Severity, error, errors_among, place, warning
+from tally.domain.regex import regex
 from tally.folder.candidate_notes import unread_notes
 from tally.folder.columns import Cells, Column, Row, month_of
 from tally.folder.footnotes import footnotes
@@ -55,6 +56,7 @@ _OTHERWISE_CALLED = {  # only a full member can be a delegate; 中共党员 may 
     **dict.fromkeys(("预备", "中共预备党员"), PARTY_STATUSES[1]),
 }
 MEASURES = frozenset({"留党察看", "留置", "逮捕", "警告", "严重警告", "撤销党内职务"})
+_FOR_A_TIME = regex(r"(留党察看)\s*[(（]?[一二两12]年[)）]?(处分)?")  # as the decision words it
 _NAMED = 5  # people in one message
 _NO_MEASURE = frozenset({"无", "没有", "否", "无处分", "/", "-", "—", "——", "none"})
 
@@ -107,6 +109,8 @@ def read_roster(
         name, notes = normalise(row["name"]), (*around, *own)
         if row["measure"] in _NO_MEASURE:
             row = replace(row, values=row.values | {"measure": ""})
+        if timed := _FOR_A_TIME.fullmatch(row["measure"]):
+            row = replace(row, values=row.values | {"measure": timed[1]})
         if book.party and row["status"] in _OTHERWISE_CALLED:
             row = replace(row, values=row.values | {"status": _OTHERWISE_CALLED[row["status"]]})
         problems += _unknown_words(table, row, book)

@@ -65,11 +65,13 @@ def copies_beside(election: Election, record: Mapping[str, Any]) -> Iterator[Pro
     """Warn of what was changed later in a copy of the folder that lies next to it, 柳溪镇 - 副本, or else of a later
     count there that elects others (T873)."""
     names = dict.fromkeys((*(file["path"] for file in record["inputs"] if file["path"][:3] != "../"), RULINGS, ROSTER))
+    counted = {file["sha256"] for file in record["inputs"] if file["role"] == "ballots"}
     with suppress(OSError):
         own = election.folder.resolve()
         for home in sorted(path for path in own.parent.iterdir() if _is_a_copy(path.name, own)):
             found = say("旁边这份选举目录里的是后来保存的，与所计的不同，没有读入")
             later = (name for name in names if _is_later(home / name, own / name))
+            later = (name for name in later if journal.sha256(home / name) not in counted)  # at a counting place
             said = [warning("T873", f"../{home.name}/{name}", found, _WHICH) for name in later]
             yield from said or _counted_later(home, [own / name for name in names], record)
 

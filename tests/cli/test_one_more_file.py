@@ -247,3 +247,11 @@ def test_a_ballot_paper_in_word_is_no_hand_count(tmp_path: Path) -> None:
 def test_the_margin_beside_an_entry_titled_with_other_seats(seats: int, asked: bool, tmp_path: Path) -> None:
     a_workbook(a_folder(tmp_path) / "ballots.xlsx", {"党委委员": [[f"选票录入表（应选{seats}名）"], HEAD]})
     assert ("T878" in tally("verify-margin", cwd=tmp_path).err) == asked
+
+
+@pytest.mark.parametrize(("box", "asked"), [(["○○×○", "○○○×", "○○×○"], True), (["○○○×", "○○×○", "○○×○"], False)])
+def test_a_small_box_that_was_added_at_the_end_too(box: list[str], asked: bool, tmp_path: Path) -> None:
+    typed(tmp_path / "票.xlsx", [*CLOSE, "○○×○", "○○○×", "○○×○"])
+    typed(tmp_path / "流动票箱.xlsx", box)
+    run = trial(tmp_path, "票.xlsx", "流动票箱.xlsx")
+    assert ("3张票与 票.xlsx › 党委委员 末尾的依次相同" in run.out) == asked, run.out + run.err

@@ -131,19 +131,30 @@ def nearly_equal_piles(canvass: Canvass, result: ContestResult, said: Sequence[P
 
 
 def false_starts(canvass: Canvass, result: ContestResult, said: Sequence[Problem]) -> Iterator[Message]:
-    """Yield a trial's piles that are just the first ballots of a far longer one, where they can turn a seat: somebody
-    began anew in another file. So few agree by chance too, but in a trial no number from the box tells."""
+    """Yield a trial's piles that are just the first or last ballots of a far longer one, where they can turn a seat:
+    somebody began anew in another file, or added a small box there. So few agree by chance too, but in a trial no
+    number from the box tells."""
     singly = typed_singly(canvass, result) if len(result.piles) <= TEAMS and not canvass.election.title else []
     piles = [(one.name, one.marks) for one in singly if one.marks is not None]
     if result.count is None or any(is_told(one, canvass, said) for one in result.piles):
         return
     for (name, few), (longer, many) in permutations(piles, 2):
         size = few.shape[1]
-        begins = 0 < _BEGUN * size <= many.shape[1] and (few == many[:, :size]).all()
-        if begins and (names := within_reach(result, votes_of(result.count), size)):
+        if not 0 < _BEGUN * size <= many.shape[1] or not (names := within_reach(result, votes_of(result.count), size)):
+            continue
+        if (few == many[:, :size]).all():
             yield say(
                 "先核对 {pile}：{count}张票与 {first} 开头的依次相同。"
                 "可能是巧合；要是录了个开头又从头录的，不要计它，关系到{names}的结果。",
+                pile=name,
+                count=size,
+                first=longer,
+                names=names,
+            )
+        elif size > 1 and (few == many[:, -size:]).all():
+            yield say(
+                "先核对 {pile}：{count}张票与 {first} 末尾的依次相同。"
+                "可能是巧合；要是已经补录在那里了，不要计它，关系到{names}的结果。",
                 pile=name,
                 count=size,
                 first=longer,

@@ -46,6 +46,7 @@ class EarlierVote:
     margin_holds: bool
     formal_seats: int = 0
     withdrawn: tuple[str, ...] = ()  # the names of those who withdrew, unless it was decided that their votes count
+    undecided: int = 0  # doubtful ballots, where a ruling on them could still change who is elected
 
     @property
     def members(self) -> Mapping[str, Candidate]:

@@ -220,6 +220,7 @@ def _contest(table: Table) -> EarlierVote:
         margin_holds=bool(margin["holds"] or margin["waived"]),
         formal_seats=int(table.get("formal_seats", len(before) + table["seats"])),
         withdrawn=tuple(who["name"] for who in table["candidates"] if who.get("withdrawn") and not who.get("eligible")),
+        undecided=int(doubt["ballots"]) if (doubt := table.get("doubtful", {})).get("could_change_result") else 0,
     )
 
 

@@ -12,6 +12,7 @@ from tally.domain.message import say
 from tally.domain.previous import Previous
 from tally.domain.problem import Problem, warning
 from tally.folder.previous import BODY, read_previous
+from tally.rules.succession import undecided
 
 
 def with_votes_beside(
@@ -20,7 +21,8 @@ def with_votes_beside(
     """Return the votes so far with those held beside this one: one committee's revote, and the other's further vote.
 
     A vote that was not counted yet, or whose record is built on that of this folder, is left out: of two votes the one
-    counted last tells of both. Raises `Problems` as `read_previous`. T870: it belongs to another election.
+    counted last tells of both. Raises `Problems` as `read_previous`. T870: it belongs to another election;
+    T661: rulings that are open there could elect others, so it is not over.
 
     The formal vote after a 预选 starts with every body open, and neither takes up votes of the other.
     """
@@ -43,6 +45,10 @@ def with_votes_beside(
         ):
             found = say("{record} 不是同一次选举的，没有列入", record=beside.record)
             problems.append(warning("T870", where, found, say("核对 beside 写的位置；那次投票重新准备过的，重新计票")))
+            continue
+        if open_ := [*undecided(beside)]:
+            remedy = say("那一次的结果没有列入，公告还不能出：到那里裁定，重新计票，在那里出文书")
+            problems += (warning("T661", at, found, remedy, "b9") for at, found in open_)
             continue
         inputs.append(source)
         ids = {body["id"] for body in previous.complete}

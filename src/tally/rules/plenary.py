@@ -5,16 +5,19 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
+from itertools import product
 
 from tally.domain.election import Contest
-from tally.domain.kinds import Kind
+from tally.domain.kinds import Kind, Stage
 from tally.domain.message import say
-from tally.domain.offices import body_of
+from tally.domain.offices import body_of, holds_office
+from tally.domain.outcome import Status
 from tally.domain.people import Candidate
 from tally.domain.previous import Previous
 from tally.domain.problem import Problem, Severity, error, place, warning
 from tally.names.namesakes import told_apart
 from tally.names.normalise import normalise
+from tally.rules.succession import STATUSES
 
 
 def members_before(previous: Previous, contest: Contest) -> Mapping[str, str] | None:
@@ -35,11 +38,78 @@ def plenary_problems(previous: Previous | None, contests: Sequence[Contest], ent
             yield from (_no_member(contest, who) for who in contest.candidates if not _is_member(who, contest.members))
         if previous is not None and contest.kind is Kind.ZW:
             yield from _against(previous, contest)
+    first = previous is not None and previous.stage is not Stage.PLENARY
+    unfinished = [*_unfinished(previous, contests)] if previous and first else []
+    yield from unfinished
+    for contest in (one for one in contests if one.kind is Kind.ZW):
+        yield from (
+            *_named_for_another_post(contest, contests),
+            *several_secretaries(contest.office, contest.seats, contest),
+        )
+        yield from (
+            (*_which_namesake(previous, contest), *_more_deputies(previous, contest)) if previous and first else ()
+        )
     sizes = {len(contest.members) for contest in contests if contest.members is not None}
-    if sizes and entitled is not None and entitled not in sizes:
+    if sizes and entitled is not None and entitled not in sizes and not unfinished:
         found = say("应到写的是{entitled}名，当选的委员有{members}名", entitled=entitled, members=max(sizes))
         remedy = say("应到的是全体委员，请假的也在内；法定人数、过半数都由它和实到人数算出")
         yield warning("T463", place("election.toml", "attendance.entitled"), found, remedy, "Q3")
+
+
+def _unfinished(previous: Previous, contests: Sequence[Contest]) -> Iterator[Problem]:
+    """Warn where the committee that meets is not complete by its record: that was corrected after `next` (R5)."""
+    kinds = {body_of(one.office, one.body) for one in contests if one.kind is Kind.ZW}
+    for vote in previous.contests.values():
+        if vote.kind in kinds - {None} and vote.status is not Status.COMPLETE:
+            found = say(
+                "照 {record}，{office}{status}",
+                record=previous.record,
+                office=vote.office,
+                status=STATUSES[vote.status],
+            )
+            remedy = say("先选满委员：到那里运行 tally next；第一次全体会议在那以后")
+            yield warning("T463", place("election.toml", "previous"), found, remedy, "R5")
+
+
+def several_secretaries(post: str, seats: int, contest: Contest) -> Iterator[Problem]:
+    """Warn of more than one 书记 (T456): the number comes from the list, into which a row may have been copied."""
+    if seats > 1 and post.endswith("书记") and not post.endswith("副书记"):
+        found = say("{post}要选{seats}名", post=post, seats=seats)
+        remedy = say("一个委员会只有一名书记：核对名单里的“拟任职务”和 seats")
+        yield warning("T456", place("election.toml", contest.id), found, remedy)
+
+
+def _named_for_another_post(contest: Contest, contests: Sequence[Contest]) -> Iterator[Problem]:
+    """Warn of a candidate whose 拟任职务 is another post on this ballot, and not this one: two lists changed places."""
+    kind = body_of(contest.office, contest.body) or Kind.DW
+    heads = [one for one in contests if one.office.endswith("书记")]
+    for who in contest.candidates if contest in heads else ():
+        posts = [one for one in heads if holds_office(who.post, one.office, kind)]
+        if posts and contest not in posts:
+            found = say(
+                "{name}的拟任职务是“{post}”，却是{office}候选人", name=who.name, post=who.post, office=contest.office
+            )
+            remedy = say("名单放错了的，改正；另行提名的，不用改")
+            yield warning("T279", place("election.toml", contest.id, "candidates"), found, remedy)
+
+
+def _which_namesake(previous: Previous, contest: Contest) -> Iterator[Problem]:
+    """Warn of a name that two had at the congress, where the list does not say which of them stands."""
+    for vote, who in product(previous.contests.values(), contest.candidates):
+        if (key := vote.key_of(who)) in vote.namesakes:
+            names = tuple(sorted(one.key for one in vote.standing if one.key.startswith(f"{key}（")))
+            found = say("{name}在上一次有同名的，分不出是哪一位：{names}", name=who.name, names=names)
+            remedy = say("在 candidates.xlsx 的“区分”一列照上一次写明")
+            yield warning("T468", place("election.toml", contest.id, "candidates"), found, remedy, "w8")
+
+
+def _more_deputies(previous: Previous, contest: Contest) -> Iterator[Problem]:
+    """Warn of more 副书记 than the congress's record has; one is what it says where nobody has said."""
+    kind = body_of(contest.office, contest.body)
+    for body in previous.complete if contest.office.endswith("副书记") else ():
+        if body["kind"] == kind and 1 < (planned := body.get("deputy_secretaries", 1)) < contest.seats:
+            found = say("写的是{seats}名，大会的记录里是{planned}名", seats=contest.seats, planned=planned)
+            yield warning("T456", place("election.toml", contest.id, "seats"), found, say("对照上级批复的职数"))
 
 
 def _against(previous: Previous, contest: Contest) -> Iterator[Problem]:

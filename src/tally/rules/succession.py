@@ -48,9 +48,11 @@ def succession_problems(
     T454 another stage, T455 no such contest, T456 other seats, T457 other candidates than the tied, T458 write-in
     boxes in a revote, T459 a candidate who is elected already, T460 a candidate whom the 预选 did not choose, T461 a
     预选 without its margin, T464 not the next in order of votes, T465 another unit, mode or rule book, T467 a rerun
-    with other candidates, T468 a name that several persons had.
+    with other candidates, T468 a name that several persons had, T661 rulings that are open there.
     """
     yield from _same_election(book, previous, mode, unit)
+    for where, found in undecided(previous):
+        yield error("T661", where, found, say("先到那里由监票人裁定，重新计票，再把新的核验码写到 [previous] 下"), "b9")
     if stage is Stage.PLENARY and previous.stage is not Stage.PLENARY:
         for contest in (contest for contest in contests if contest.kind.electorate == "members"):
             found = say("{office}由大会选举，不由第一次全体会议选举", office=contest.office)
@@ -64,7 +66,11 @@ def succession_problems(
                 contest,
                 "id",
                 say("{record} 里没有 id 为“{id}”的选举", record=previous.record, id=contest.id),
-                say("写成上一次的 id：{ids}", ids=tuple(previous.contests)),
+                say("写成上一次的 id：{ids}", ids=free)
+                if (free := tuple(key for key in previous.contests if key not in {one.id for one in contests}))
+                else say(
+                    "上一次没有选{office}：为它另建一个选举目录（tally init），同时投票，分开计", office=contest.office
+                ),
             )
             continue
         expected = following_stage(previous, earlier)
@@ -73,6 +79,13 @@ def succession_problems(
             continue
         untold = list(_untold(earlier, contest))
         yield from untold or _contest_problems(book, previous, earlier, stage, contest)
+
+
+def undecided(previous: Previous) -> Iterator[tuple[str, Message]]:
+    """Yield each contest of a record in which a ruling could still elect others: nothing can be built on it."""
+    for vote in (vote for vote in previous.contests.values() if vote.undecided):
+        found = say("存疑选票{ballots}张尚未裁定，可能改变当选结果", ballots=vote.undecided)
+        yield place(previous.record, vote.office), found
 
 
 def _same_election(book: RuleBook, previous: Previous, mode: str, unit: str) -> Iterator[Problem]:

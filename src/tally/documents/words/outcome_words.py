@@ -38,10 +38,8 @@ def outcome(contest: Part, record: Part) -> Message:
         return _of_a_district(contest, figures)
     if contest["majority"]["need"] is None:
         return say("得票多的{seats}名当选。", seats=seats)
-    decision = contest.get("reduce_seats")
-    if decision and came["passed"] < seats:
-        by = say("主席团") if decision["by"] == "presidium" else say("选举人")
-        return say("{those}，少于应选{seats}名；经{by}决定，名额减为{to}名。", **figures, by=by, to=decision["to"])
+    if contest.get("reduce_seats") and came["passed"] < seats:
+        return _reduced(contest["reduce_seats"], figures)
     reserved = reservations(contest, record["election"]["stage"])
     if pending := tuple(name for name, reason in reserved.items() if reason == WITHDRAWN):
         return say("{those}，应选{seats}名；得票多的{seats}名里，{names}待定。", **figures, names=pending)
@@ -50,9 +48,16 @@ def outcome(contest: Part, record: Part) -> Message:
     return say("{those}，多于应选{seats}名，得票多的{seats}名当选。", **figures)
 
 
+def _reduced(decision: Part, figures: Mapping[str, Any]) -> Message:
+    by = say("主席团") if decision["by"] == "presidium" else say("选举人")
+    return say("{those}，少于应选{seats}名；经{by}决定，名额减为{to}名。", **figures, by=by, to=decision["to"])
+
+
 def _nominated(contest: Part, figures: Mapping[str, Any]) -> Message:
     if contest["majority"]["need"] is None:
         return say("得票多的{seats}名列为正式候选人。", seats=figures["seats"])
+    if contest.get("reduce_seats") and figures["passed"] < figures["seats"]:
+        return _reduced(contest["reduce_seats"], figures)
     if figures["passed"] == figures["seats"]:
         return say("{those}，等于应选{seats}名，全部列为正式候选人。", **figures)
     return say("{those}，多于应选{seats}名，得票多的{seats}名列为正式候选人。", **figures)

@@ -10,6 +10,7 @@ from tally.domain.outcome import TO_CONFIRM
 from tally.domain.problem import Problem, error, warning
 from tally.domain.recorded import Part
 from tally.domain.reservations import UNCONFIRMED, WITHDRAWN, WITHOUT_HALF, reservations
+from tally.records.vote_chain import preliminary
 
 
 def confirmed(record: Part) -> bool:
@@ -20,7 +21,7 @@ def confirmed(record: Part) -> bool:
 
 def of_election(record: Part) -> list[Message]:
     """Return a sentence for each reservation of this vote and of those before it."""
-    return [_sentence(name, reason) for name, reason in dict.fromkeys(_of_all_votes(record))]
+    return [_sentence(name, reason, record) for name, reason in dict.fromkeys(_of_all_votes(record))]
 
 
 def before_the_next_vote(record: Part, *, plenary: bool) -> Iterator[Problem]:
@@ -29,15 +30,15 @@ def before_the_next_vote(record: Part, *, plenary: bool) -> Iterator[Problem]:
     for name, reason in dict.fromkeys(_of_all_votes(record)):
         if reason == WITHDRAWN:
             remedy = say("在那次投票的 [[contest]] 写明 eligible（算数）或 ineligible（不算数），重新计票")
-            yield (error if plenary else warning)("T444", name, _sentence(name, reason), remedy, "M15")
+            yield (error if plenary else warning)("T444", name, _sentence(name, reason, record), remedy, "M15")
         elif reason == UNCONFIRMED:
-            yield warning("T412", name, _sentence(name, reason), say("先确认，再进行下一次投票"), "W14")
+            yield warning("T412", name, _sentence(name, reason, record), say("先确认，再进行下一次投票"), "W14")
 
 
 def of_contest(contest: Part, record: Part) -> Iterator[Message]:
     """Yield the reservations of one count, with its figures."""
     found, bar = reservations(contest, record["election"]["stage"]), contest["majority"]
-    yield from (_sentence(name, reason) for name, reason in found.items() if reason != WITHOUT_HALF)
+    yield from (_sentence(name, reason, record) for name, reason in found.items() if reason != WITHOUT_HALF)
     if few := tuple(name for name in contest["outcome"]["elected"] if found.get(name) == WITHOUT_HALF):
         yield say(
             "{names}得票没有超过{base}{count}名的半数：再次投票是否仍须过半数，条例没有写明，请报上级党委确认。",
@@ -50,7 +51,7 @@ def of_contest(contest: Part, record: Part) -> Iterator[Message]:
 def of_person(name: str, contest: Part, record: Part) -> list[Message]:
     """Return the reservation under which somebody is elected, if there is one."""
     reason = reservations(contest, record["election"]["stage"]).get(name)
-    return [_sentence(name, reason)] if reason else []
+    return [_sentence(name, reason, record)] if reason else []
 
 
 def _of_all_votes(record: Part) -> Iterator[tuple[str, str]]:
@@ -61,9 +62,11 @@ def _of_all_votes(record: Part) -> Iterator[tuple[str, str]]:
         yield from reservations(contest, record["election"]["stage"]).items()
 
 
-def _sentence(name: str, reason: str) -> Message:
+def _sentence(name: str, reason: str, record: Part) -> Message:
     if reason == WITHDRAWN:
         return say("{name}已在投票前退出，得票仍然够数：是否算数，公布前由主席团决定。", name=name)
+    if reason == UNCONFIRMED and preliminary(record):
+        return say("另选他人{name}列为正式候选人，公布前须确认其有被选举权。", name=name)
     if reason == UNCONFIRMED:
         return say("另选他人{name}当选，公布前须确认其有被选举权。", name=name)
     return say("{name}在再次投票中得票没有过半数：是否仍须过半数，规定没有写明，待上级确认。", name=name)

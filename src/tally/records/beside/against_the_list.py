@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from tally.counting.stages import plenary_posts
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
@@ -16,11 +17,14 @@ from tally.records.beside.fewer_in_the_entry import fewer_in_the_entry
 from tally.records.beside.other_candidates import margin_in_doubt
 from tally.rules.book import RuleBook
 from tally.rules.officers import officer_problems
+from tally.rules.plenary import several_secretaries
 
 
 def against_the_list(election: Election, book: RuleBook) -> Iterator[Problem]:
     """Yield what speaks against the list whose margin is proved: other files, the roster, the rules, a lock."""
     yield from [*margin_in_doubt(election), *gone_by_the_list(election)] or fewer_in_the_entry(election, book)
+    for contest in election.contests:
+        yield from (one for post in plenary_posts(contest).items() for one in several_secretaries(*post, contest))
     for path in sorted(path for path in election.folder.glob("[!~.]*") if settles_seats(path.stem) and path.is_file()):
         from tally.records.loose_texts import another_method
 

@@ -35,8 +35,9 @@ from tally.records.questions.at_stake import A_MINORITY, votes_of, within_reach
 from tally.records.store import read_record
 from tally.records.understood import at_hand
 
-_TEAMS = 20
+_TEAMS, _MOST_VOTES = 20, 8
 _SWING = 2  # ballots of a team for each vote by which two people may come closer in another vote
+_SELDOM = 1000  # honest counts
 MOST_PAIRS = _TEAMS**2  # of piles
 
 
@@ -46,15 +47,25 @@ def counted_before(canvass: Canvass, record: Mapping[str, Any]) -> list[Problem]
     known = election.previous.contests if election.previous else {}
     if problems or not any(one.contest.id in known and one.collected <= KEPT for one in canvass.results):
         return problems
-    for file in (file for file in election.inputs if file.role == "previous"):
+    for path, earlier in _votes_before(election):
         with suppress(Problems, OSError):  # of the vote before, the record alone may be here
-            path = election.folder / file.path
-            earlier = read_record(path)
             problems += _same_rulings(earlier, record)
             now = _piles(election, at_hand(record, election.folder) or ())
             before = _typed_before(earlier, path)
             problems += [*_same_piles(*before, election, now)] or _same_lines(*before, canvass)
+            problems += _of_another_office(*before, election, now)
     return problems
+
+
+def _votes_before(election: Election) -> Iterator[tuple[Path, Mapping[str, Any]]]:
+    """Yield the records that a vote follows, and those that these follow: a revote may lie between a 预选 and the
+    formal vote that has its names."""
+    paths = [(election.folder / file.path).resolve() for file in election.inputs if file.role == "previous"]
+    for path in islice(paths, _MOST_VOTES):
+        with suppress(Problems, OSError):
+            yield path, (record := read_record(path))
+            named = (file["path"] for file in record["inputs"] if file["role"] == "previous")
+            paths += [older for name in named if (older := (path.parents[1] / name).resolve()) not in paths]
 
 
 def _same_approvals(canvass: Canvass) -> Iterator[Problem]:
@@ -124,6 +135,23 @@ def _same_piles(
         if alike:
             found = say("有{count}张票与上一次投票的 {first} 相同，不像巧合", count=alike, first=old.name)
             yield _taken_again(new.name, found)
+
+
+def _of_another_office(
+    earlier: Election, before: Sequence[AnyPile], election: Election, now: Sequence[AnyPile]
+) -> Iterator[Problem]:
+    """Warn of a pile with the very marks of the vote held beside this one: only its headings were typed over."""
+    others = (
+        old for old in before if isinstance(old, Batch) and all(old.contest != one.id for one in election.contests)
+    )
+    pairs = [*islice(product(others, (new for new in now if isinstance(new, Batch))), MOST_PAIRS)]
+    for old, new in pairs:
+        columns = [*range(len(election.contest(new.contest).candidates))]
+        if len(earlier.contest(old.contest).candidates) == len(columns):
+            same = row_for_row(_order(old, columns), _order(new, columns))
+            if same.once_in > _SELDOM * len(pairs):
+                found = say("有{count}张票与上一次投票的 {first} 相同，不像巧合", count=same.agree, first=old.name)
+                yield _taken_again(new.name, found)
 
 
 def _same_lines(earlier: Election, before: Sequence[AnyPile], canvass: Canvass) -> Iterator[Problem]:

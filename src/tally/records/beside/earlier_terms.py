@@ -10,10 +10,10 @@ from contextlib import suppress
 from dataclasses import replace
 from itertools import islice
 
-from tally.counting.canvass import Canvass
+from tally.counting.canvass import Canvass, ContestResult
 from tally.domain.election import Contest, Election
 from tally.domain.message import Message, say
-from tally.domain.problem import Problem, Problems, warning
+from tally.domain.problem import Problem, Problems, place, warning
 from tally.domain.text_width import quoted
 from tally.folder.election import FILE, read_election
 from tally.names.namesakes import may_be_among
@@ -22,7 +22,9 @@ from tally.records.beside.barred_elsewhere import barred
 from tally.records.beside.other_candidates import is_against, notes_in
 from tally.records.vote_chain import OUT, seen_from
 from tally.rules.candidate_surplus import votes_count
-from tally.rules.struck_out import FOUND_UNFIT
+from tally.rules.meeting import contest_quorum
+from tally.rules.rulebook import rule_book
+from tally.rules.struck_out import FOUND_UNFIT, is_confirmed
 
 _DECIDING = ("writein_unmarked", "writein_needs_oppose", "foreign_marks", "majority_base", "valid_limit")
 _MOST_VOTES = 8
@@ -30,7 +32,8 @@ _MOST_VOTES = 8
 
 def on_other_terms(canvass: Canvass, asked: set[object]) -> Iterator[Problem]:
     """Warn of somebody elected or tied who could not be there (T279), unless the name is among those `asked` about,
-    or whom a note left there puts in doubt (T885); and of a method that counts otherwise than before (T857)."""
+    or whom a note left there puts in doubt (T885); and of a method that counts otherwise than before (T857),
+    of fewer people entitled (T405), of a name once written in (T412)."""
     election, named = canvass.election, {*asked}
     for nth, earlier in enumerate(islice(_before(election), _MOST_VOTES)):
         where, same = seen_from(earlier.folder / FILE, election.folder), {one.id: one for one in earlier.contests}
@@ -58,6 +61,9 @@ def on_other_terms(canvass: Canvass, asked: set[object]) -> Iterator[Problem]:
                 named.add(name)
                 file, *inside = doubt.place.partition(" › ")
                 yield replace(doubt, place="".join((seen_from(earlier.folder / file, election.folder), *inside)))
+        if results and not nth:
+            yield from _fewer_entitled(earlier, election, results[0].contest)
+            yield from (one for result in results for one in _once_written_in(earlier, election, result))
         then, now = earlier.method.as_json(), election.method.as_json()
         other = tuple(f"{key} = {then[key]}".lower() for key in _DECIDING if then[key] not in (None, now[key]))
         if other and results and not nth:
@@ -65,6 +71,27 @@ def on_other_terms(canvass: Canvass, asked: set[object]) -> Iterator[Problem]:
             yield warning(
                 "T857", where, found, say("对照大会通过的选举办法，核对这一次的 election.toml；本来不同的，不用改")
             )
+
+
+def _fewer_entitled(earlier: Election, election: Election, contest: Contest) -> Iterator[Problem]:
+    """Warn where the quorum holds only because fewer are called entitled than at the vote before (T405)."""
+    then, now, book = earlier.attendance.entitled, election.attendance.entitled, rule_book(election)
+    as_before = replace(election, attendance=replace(election.attendance, entitled=then))
+    if then > now and contest_quorum(book, election, contest).holds > contest_quorum(book, as_before, contest).holds:
+        found = say("应到上一次是{then}名，这一次是{now}名；照上一次的算，不够法定人数", then=then, now=now)
+        yield warning("T405", place(FILE, "attendance.entitled"), found, say("有人离场只改实到（present），不改应到"))
+
+
+def _once_written_in(earlier: Election, election: Election, result: ContestResult) -> Iterator[Problem]:
+    """Warn of somebody elected who came on this ballot as a name written in, and whom nobody has looked up (T412)."""
+    contest, vote = result.contest, election.previous and election.previous.contests.get(result.contest.id)
+    written = {who.key for who in vote.standing} - vote.printed if vote else set()
+    for who in (contest.candidates[at] for at in result.outcome.elected if isinstance(at, int)):
+        known = is_confirmed(election, contest, who.key) or is_confirmed(earlier, earlier.contest(contest.id), who.key)
+        if who.key in written and not known:
+            found = say("{name}在上一次是另选的人，还没有核对过被选举权", name=who.name)
+            remedy = say('宣布以前核对：有的，在这一次的 [[contest]] 下写 eligible = ["{name}"]，再计票', name=who.name)
+            yield warning("T412", place(FILE, contest.id), found, remedy, "W14")
 
 
 def _before(election: Election) -> Iterator[Election]:

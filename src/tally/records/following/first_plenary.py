@@ -13,6 +13,8 @@ from tally.domain.outcome import Status
 from tally.domain.people import Candidate
 from tally.domain.previous import EarlierVote, Previous
 from tally.domain.problem import Problem, error, warning
+from tally.rules.book import RuleBook
+from tally.rules.candidate_surplus import verify_margin
 from tally.rules.succession import STATUSES
 
 HEADS = ("书记", "副书记")
@@ -31,7 +33,7 @@ def as_approved(people: Sequence[Candidate], approved: Sequence[str]) -> tuple[C
 
 
 def posts_to_fill(
-    contest: Contest, earlier: EarlierVote, body: str, approved: Sequence[str]
+    book: RuleBook, contest: Contest, earlier: EarlierVote, body: str, approved: Sequence[str]
 ) -> tuple[list[Contest], list[Message]]:
     """Return a contest for each post that the members of a body elect among themselves, and what people must mend.
 
@@ -59,7 +61,20 @@ def posts_to_fill(
                 writein_boxes=seats,
             )
         )
-        if len(standing) != seats:
+        margin = (
+            verify_margin(book, Kind.ZW, seats, len(standing), office=office) if book.margin(Kind.ZW, office) else None
+        )
+        if margin and margin.need_candidates > seats:  # a standing committee is elected with a margin (M5)
+            if not margin.holds:
+                values = {"office": office, "seats": seats, "standing": len(standing), "need": margin.need_candidates}
+                choices.append(
+                    say(
+                        "{office}：应选{seats}名，当选委员中拟任的有{standing}名；"
+                        "要差额选举，至少{need}名候选人，改 candidates.xlsx。",
+                        **values,
+                    )
+                )
+        elif len(standing) != seats:
             choices.append(
                 say(
                     "{office}：应选{seats}名，当选委员中拟任的有{standing}名；经上级同意提名，等额选举，"

@@ -165,6 +165,8 @@ def _formal(election: Election, previous: Previous, book: RuleBook, contest: Con
     return _cleared(contest, seats=seats, candidates=standing, leaders=leaders), [
         say("{office}：预选产生的正式候选人{count}名，应选{seats}名。", office=contest.office,
             count=len(earlier.members), seats=seats),
+        *([say("{office}：减少名额的决定，到正式选举计票时再写一次 reduce_seats。", office=contest.office)]
+          if contest.reduce_seats else []),
     ]  # fmt: skip
 
 
@@ -189,7 +191,8 @@ def _plenaries(election: Election, previous: Previous, finished: Previous | None
         for contest in election.contests:
             earlier = previous.contests.get(contest.id)
             if contest.kind is kind and earlier and earlier.status is Status.COMPLETE and len(earlier.members) > 1:
-                contests, choices = posts_to_fill(contest, earlier, body, printed_before(previous, contest.id))
+                approved = printed_before(previous, contest.id)
+                contests, choices = posts_to_fill(rule_book(election), contest, earlier, body, approved)
                 members = len(earlier.members)
                 yield NextElection(
                     folder, Stage.PLENARY, members, members, tuple(contests), tuple(choices), "given", contest.id

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from tally.counting.canvass import Canvass, ContestResult
+from tally.domain.kinds import Kind
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.folder.roster import PARTY_STATUSES, ROSTER
@@ -20,12 +21,31 @@ _IF_IT_BARS = say("关系到被选举权的，写进“身份”或“处分或�
 
 def right_to_stand(canvass: Canvass) -> Iterator[Problem]:
     """Ask all of these questions (T279)."""
-    for ask in (_noted_on_the_roster, _left_out_elsewhere, _own_deputy, _tied_unconfirmed, _own_counter):
+    for ask in (
+        _noted_on_the_roster,
+        _left_out_elsewhere,
+        _own_deputy,
+        _outside_the_standing,
+        _tied_unconfirmed,
+        _own_counter,
+    ):
         yield from ask(canvass)
 
 
 def _elected(result: ContestResult) -> list[str]:
     return [result.contest.candidates[who].key if isinstance(who, int) else who for who in result.outcome.elected]
+
+
+def _outside_the_standing(canvass: Canvass) -> Iterator[Problem]:
+    """Ask of a secretary who is not elected to the standing committee (常委) that the same plenary fills."""
+    posts = [one for one in canvass.results if one.contest.kind is Kind.ZW]
+    for standing in (one for one in posts if one.contest.office.endswith(("常委", "常务委员"))):
+        lost = {who.key for who in standing.contest.candidates} - {*_elected(standing)}
+        for result in (one for one in posts if one.contest.office.endswith("书记")):
+            for name in (name for name in _elected(result) if name in lost):
+                values = {"name": name, "office": result.contest.office, "other": standing.contest.office}
+                found = say("{name}没有当选{other}，却当选{office}", **values)
+                yield warning("T279", result.contest.office, found, say("书记、副书记要是常委：宣布以前报告主持人"))
 
 
 def _left_out_elsewhere(canvass: Canvass) -> Iterator[Problem]:

@@ -7,6 +7,9 @@
 {{ upward.present(paper) }}
 <p role="section">{{ _("二、投票情况") }}</p>
 {% for vote in paper.votes %}
+{% if vote.nominated %}
+<p>{{ vote.nominated }}</p>
+{% endif %}
 {% for sentence in vote.ballots.values() | list + vote.reduced | list %}
 <p>{{ sentence }}</p>
 {% endfor %}

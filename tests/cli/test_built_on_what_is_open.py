@@ -222,3 +222,26 @@ def test_one_tally_sheet_for_all_posts(plenary: Path) -> None:
     rows = [(office, name, 5, 0, 0) for office, people in POSTS.items() for name in people]
     a_workbook(plenary / "ballots.xlsx", {"Sheet1": [*head, *rows]})
     assert "每种选票各用一张工作表" in tally("count", "ballots.xlsx", cwd=plenary).err
+
+
+@pytest.mark.parametrize("name", ["revote", "再次投票"])
+def test_the_folder_of_the_vote_beside_was_renamed(name: str, two_votes: Path) -> None:
+    (two_votes / "revote").rename(two_votes / name)
+    assert ("T870" in shuffled(two_votes / "further", "纪委委员", OTHERS[1:], 2).err) is (name != "revote")
+
+
+def test_a_standing_committee_added_by_hand(plenary: Path) -> None:
+    a_workbook(plenary / "others.xlsx", {"候选人": [("姓名",), *zip(NAMES[:4], strict=True)]})
+    with (plenary / "election.toml").open("a", encoding="utf-8") as settings:
+        settings.write('[[contest]]\nid = "cw"\noffice = "党委常务委员"\nseats = 3\ncandidates = "others.xlsx"\n')
+    run = tally("verify-margin", cwd=plenary)
+    assert (run.status, "党委常务委员：应选3名，候选人4名" in run.out) == (0, True), run.err
+
+
+def test_the_report_upward_tells_of_the_preliminary_vote(tmp_path: Path) -> None:
+    an_election_folder(tmp_path, 5, NAMES[:6], HALL, stage="preliminary")
+    vote(tmp_path, {"党委委员": dict(zip(NAMES, (58, 55, 52, 50, 40, 20), strict=False))}, 60, seats=5)
+    tally("next", cwd=tmp_path)
+    vote(formal := tmp_path / "next/formal", {"党委委员": dict.fromkeys(NAMES[:5], 57)}, 60, seats=5)
+    tally("report", "--only", "D15", "--format", "txt", cwd=formal)
+    assert "候选人经差额预选产生。" in next((formal / "out").glob("D15*.txt")).read_text(encoding="utf-8")

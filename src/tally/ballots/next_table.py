@@ -46,4 +46,5 @@ def tables_abreast(where: str) -> Problem:
         "是另一些选票的，把右边的各行移到左边那张表的下面，对准姓名（无效票在“整票无效”一列写原因）；"
         "是第二遍录入的、别的投票的，移到另一个文件"
     )
+    remedy = say("{first}；{then}", first=remedy, then=say("是另一种选票的，各用一张工作表，以所选职务为名"))
     return error("T332", where, say("同样的候选人从这里起又排了一遍：几张表左右并排"), remedy)

@@ -35,6 +35,7 @@ _NO_BALLOT = regex("示例|样[例票]|票样|过半|当选|核对|是否")
 _A_SIGN = regex(r"(?i)[○×√*+12a-z是]|true|\d\d?([,、]\d\d?)+")  # any typist's, or the numbers of those chosen
 _SIGNS = 24  # cells, besides each team's number and its void ballots
 _PIECES = 4  # at each end
+_LISTS, _A_LIST = 4, 200  # rows of names, more than a result has; characters of one
 _FEWEST = 2  # ballots: one may be an example
 
 
@@ -73,7 +74,12 @@ def ballots_left_over(grid: Grid, piles: Sequence[Pile], layout: str, setting: S
     rows, columns = _read(grid, piles)
     contests, bands = [pile.contest for pile in piles], _runs(grid.codes.any(axis=0) & ~rows)
     bands += [band[:-heads] for band in bands for heads in (1, 2) if rows[band.stop : band.stop + 1].any()]
-    around = (table for band in bands for table in _pieces(grid, band) if _layout(table, contests, setting))
+    pieces = (table for band in bands for table in _pieces(grid, band))
+    around = (
+        table
+        for table in pieces
+        if _layout(table, contests, setting) or _lists_names(table, setting.contests or contests)
+    )
     worked_out = grid.told(NEVER_READ.__contains__)[grid.codes[:, :WITHIN]].any(axis=1)  # 已选, 提示
     beside = (cut(grid, 0, WITHIN, run) for run in _runs(~columns & ~worked_out) if len(run) > 1)
     # A layout knows its own kind of columns, and need not take a mark from each.
@@ -116,6 +122,19 @@ def _layout(table: Grid, contests: Sequence[Contest], setting: Setting) -> str:
                 rows = map(arranged.row_texts, range(1, min(arranged.rows, WITHIN)))
                 return part.layout if sum(_is_a_ballot(row, part.contest) for row in rows) >= _FEWEST else ""
     return ""
+
+
+def _lists_names(table: Grid, contests: Sequence[Contest]) -> bool:
+    """Tell whether row after row has candidates' names written out and little else: no layout takes these without
+    their 票号."""
+
+    def is_a_list(text: str) -> bool:
+        bare = "".join(text[:_A_LIST].split())
+        named = ([who.key for who in one.candidates[:WITHIN] if who.key in bare] for one in contests)
+        return any(keys[1:] and len(bare) < sum(len(key) + 1 for key in keys) for keys in named)
+
+    rows = map(table.row_texts, range(min(table.rows, WITHIN)))
+    return sum(any(map(is_a_list, row)) and not _NO_BALLOT.search("".join(row)) for row in rows) >= _LISTS
 
 
 def _is_a_ballot(texts: Sequence[str], contest: Contest) -> bool:

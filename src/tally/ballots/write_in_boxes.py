@@ -30,7 +30,7 @@ Box = tuple[str, bool]
 
 def with_boxes(grid: Grid) -> Grid:
     """Return the sheet with such headings as 另选他人1 and 另选他人1符号; ballots may stand in rows or in columns."""
-    if not grid.rows_with(_is_unusual, HEADER_WITHIN, digits=False):
+    if not (grid.rows_with(_is_unusual, HEADER_WITHIN, digits=False) or SIGN in grid.texts):  # of a table further down
         return grid
     opens = grid.told(lambda text: "另" in text and _box(text))
     codes, texts = grid.codes.copy(), [*grid.texts]

@@ -65,7 +65,8 @@ def is_plenary(record: Part) -> bool:
 @frozen
 class VoteView:
     """One vote: its `stage` if it is not the first formal one, who came, and what became of the
-    ballots, contest by contest. `reduced` tells of the seats that were given up after it, if it is not the last."""
+    ballots, contest by contest. `reduced` tells of the seats that were given up after it, if it is not the last;
+    `nominated` of the 预选 that has supplied its margin."""
 
     day: str
     stage: str
@@ -74,6 +75,7 @@ class VoteView:
     percent: str
     ballots: Mapping[str, str]
     reduced: tuple[str, ...]
+    nominated: str
 
 
 def vote_views(record: Part, text: Text) -> tuple[VoteView, ...]:
@@ -96,6 +98,7 @@ def vote_views(record: Part, text: Text) -> tuple[VoteView, ...]:
                     if attendance_words.held(contest)
                 },
                 reduced=() if vote is record else tuple(map(text, _reductions(vote))),
+                nominated=text(say("候选人经差额预选产生。")) if (vote.get("previous") or {}).get("nominated") else "",
             )
         )
     return tuple(shown)

@@ -139,6 +139,7 @@ def _kind(values: Table, book: RuleBook | None, path: str, file: SettingsFile) -
         office = values.get("office", "")
         # 纪委 first: 中共××镇党委、纪委委员 would be two offices on one ballot and is refused by neither word alone
         told = [kind for word, kind in (("纪委", Kind.JW), ("党委", Kind.DW)) if word in office]
+        told = [Kind.ZW] if office.endswith(("常委", "常务委员")) else told  # no congress elects these
         if office and len(told) != 1 and values.lacks("kind"):
             found = say("从“{office}”看不出选的是哪一类", office=office)
             remedy = say('补上 kind = "DW"（党委委员）、"JW"（纪委委员）、"DB"（党代表）、"ZW"（书记、副书记）等')

@@ -130,7 +130,8 @@ def _turnout(attendance: Attendance, share: Share | None) -> str | None:
 
 
 def _previous(election: Election) -> dict[str, Any] | None:
-    """Name the record this vote follows; `preliminary` tells that the chain began with a 预选 still going on."""
+    """Name the record this vote follows; `preliminary` tells that the chain began with a 预选 still going on,
+    `nominated` that one has chosen the candidates of this vote."""
     if election.previous is None:
         return None
     return {
@@ -138,6 +139,7 @@ def _previous(election: Election) -> dict[str, Any] | None:
         "check_code": election.previous.check_code,
         "stage": election.previous.stage.value,
         "preliminary": election.preliminary,
+        **({"nominated": True} if election.previous.preliminary and not election.preliminary else {}),
     }
 
 

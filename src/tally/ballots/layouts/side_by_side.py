@@ -87,7 +87,7 @@ def side_by_side(grid: Grid, contests: Sequence[Contest], setting: Setting) -> l
                 break
     if len(parts) < 2:
         return []
-    if "times" in shared and (between := (*times_between(grid, row, contests, shared["times"]),)):
+    if "times" in shared and (between := (*times_between(grid, row, contests, shared["times"], _numbers(grid, row)),)):
         return [Part(part.contest, part.layout, problems=() if at else between) for at, part in enumerate(parts)]
     numbered = (
         numbered_otherwise(grid, row, starts[0][0], starts[-1][0], shared["number"]) if "number" in shared else ()

@@ -181,10 +181,13 @@ def _are_sizes(heading: str, cells: Sequence[str]) -> bool:
     return not known and len(figures) == len(cells) > len({*figures}) and min(figures) == 1 and 5 * falls >= len(cells)
 
 
-def times_between(grid: Grid, row: int, contests: Sequence[Contest], times: int) -> Iterator[Problem]:
-    """Refuse the only 张数 where it has candidates on both sides (T331): it may be of one table alone."""
+def times_between(
+    grid: Grid, row: int, contests: Sequence[Contest], times: int, numbers: Sequence[int]
+) -> Iterator[Problem]:
+    """Refuse the only 张数 where it has candidates on both sides, or follows the last of several columns of `numbers`
+    (T331): it may be of one table alone."""
     named = [at for at in range(grid.columns) if any(is_somebodys(grid, row, at, one) for one in contests)]
-    if named and named[0] < times < named[-1]:
+    if named and (named[0] < times < named[-1] or (numbers[1:] and named[0] < numbers[-1] < times)):
         found = say("分不清这一列是哪一种选票的：{text}", text="张数")
         yield error("T331", grid.place(row, times), found, say("每种选票各用一张工作表，以所选职务为名"))
 

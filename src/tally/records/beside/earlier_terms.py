@@ -35,6 +35,7 @@ def on_other_terms(canvass: Canvass, asked: set[object]) -> Iterator[Problem]:
     or whom a note left there puts in doubt (T885); and of a method that counts otherwise than before (T857),
     of fewer people entitled (T405), of a name once written in (T412)."""
     election, named = canvass.election, {*asked}
+    yield from _beside_and_gone(election)
     for nth, earlier in enumerate(islice(_before(election), _MOST_VOTES)):
         where, same = seen_from(earlier.folder / FILE, election.folder), {one.id: one for one in earlier.contests}
         results = [one for one in canvass.results if one.contest.id in same]
@@ -43,7 +44,9 @@ def on_other_terms(canvass: Canvass, asked: set[object]) -> Iterator[Problem]:
             (one.contest, who) for one in results for who in (*one.outcome.elected, *one.outcome.tied)
         ):
             name = contest.candidates[who].key if isinstance(who, int) else who
-            settled = name in named or may_be_among(name, (*contest.eligible, *(contest.withdrawn or ())))
+            settled = name in named or may_be_among(
+                name, (*contest.eligible, *contest.ineligible, *(contest.withdrawn or ()))
+            )
             if not settled and (reason := _against(earlier, same[contest.id], name)):
                 named.add(name)
                 found = say(
@@ -71,6 +74,15 @@ def on_other_terms(canvass: Canvass, asked: set[object]) -> Iterator[Problem]:
             yield warning(
                 "T857", where, found, say("对照大会通过的选举办法，核对这一次的 election.toml；本来不同的，不用改")
             )
+
+
+def _beside_and_gone(election: Election) -> Iterator[Problem]:
+    """Warn where the folder of a vote beside this one is not where `next` put it (T870): it would pass for not held."""
+    for record in election.previous.beside if election.previous else ():
+        if not (election.folder / record).parent.parent.is_dir():
+            found = say("找不到同时进行的那次投票的目录，当作还没有投：{record}", record=record)
+            remedy = say("目录改了名、挪了地方的，改正 beside，再计票；在别的电脑上的，复制过来")
+            yield warning("T870", place(FILE, "previous"), found, remedy)
 
 
 def _fewer_entitled(earlier: Election, election: Election, contest: Contest) -> Iterator[Problem]:

@@ -24,7 +24,7 @@ WRITE_INS = regex(r"(附:?|[二三23][、.]?)?另选(他人\d{0,2}|他?人员?(�
 MOST_PILES = 500
 MOST_ABREAST = 100  # piles side by side; each is looked at with the whole width of the sheet
 BELOW = 4  # rows under the people in which a number of ballots is looked for
-_OFFICE = regex(r"([党纪]工?委|委员|书记|代表|计票[单表])\s*$")
+_OFFICE = regex(r"(([党纪]工?委|委员|书记|代表)(选票)?|计票[单表])\s*$")
 _ONCE_MORE = regex("正字|[划画]记|大写")  # the same figure in strokes or in words is no second team
 IN_STROKES, _VOTES = regex(r"[（(]正[)）]"), regex("得?票数")
 _IN_ALL = regex("^(合计|总)|(合计|总计|总数)$")  # 赞成票合计 is 赞成, where no other column is
@@ -90,11 +90,31 @@ def blocks_of(grid: Grid) -> list[Block]:
     if any(len(groups) > MOST_ABREAST for _, groups in heads):
         raise Problems([too_many_abreast(grid.place())])
     ends = [max(_last(grid, row, group) for group in (groups[0], *groups[1:][-1:])) for row, groups in heads]
+    ends = _before_the_next_numbers(grid, [row for row, _ in heads], ends)
     blocks: list[Block] = []
     for at, (row, groups) in enumerate(heads):
         top = ends[at - 1] if at else 0
         blocks += _named(grid, [Block(row, group, ends[at], top) for group in groups])
     return _with_lines(grid, blocks) if blocks else []
+
+
+def _before_the_next_numbers(grid: Grid, heads: Sequence[int], ends: Sequence[int]) -> list[int]:
+    """Return where blocks end if each has its numbers of ballots right above its headings, with no gap before them:
+    they stand above the first, and the last has none."""
+    above = heads[1:] and _has(grid, range(heads[0])[-BELOW:], "valid")
+    if not above or _has(grid, range(heads[-1] + 1, grid.rows)[: ends[-1] - heads[-1] + BELOW], "valid"):
+        return [*ends]
+    found = []
+    for head, end, following in zip(heads, ends, heads[1:], strict=False):
+        while (
+            end <= following
+            and end - 1 > head
+            and any(_has(grid, [end - 1], kind) for kind in NUMBERS)
+            and not _has(grid, range(end, following), "valid")
+        ):
+            end -= 1
+        found.append(end)
+    return [*found, ends[-1]]
 
 
 def _named(grid: Grid, blocks: Sequence[Block]) -> Iterator[Block]:

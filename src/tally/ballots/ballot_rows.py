@@ -155,7 +155,7 @@ def _is_no_approval(remark: str) -> bool:
 
 def _abstains_in_codes(grid: Grid, headings: Headings, rows: Rows) -> Flags:
     """Mark the ballots whose marks are all the code of an abstention, which also stands where nothing was typed."""
-    if not grid.coded.issuperset(headings.candidates):
+    if not headings.candidates or not grid.coded.issuperset(headings.candidates):  # a free recommendation prints none
         return np.zeros(len(rows), dtype=bool)
     abstains = grid.told(lambda text: WORDS.get(text) is Mark.ABSTAIN)
     return np.asarray(abstains[grid.codes[np.array(headings.candidates)[:, np.newaxis], rows]].all(axis=0))

@@ -60,9 +60,10 @@ def test_sound_sheets_get_no_word(units: Rows, people: Rows, tmp_path: Path) -> 
         (with_column(UNITS, "备注", "1名候选人选前退出"), "E2“1名候选人选前退出”"),
         (with_column(UNITS, "说明", "", "实为2名"), "E3“实为2名”"),
         ((*UNITS, (), ("注：东村1名候选人退出",)), "A5“注：东村1名候选人退出”"),
+        (with_column(UNITS, "备注", "等额"), "E2“等额”"),
         (with_column(UNITS, "退出", 0, 1), "有1处文字，没有照它改：E3“退出：1”"),
-        (with_column(UNITS, "正式候选人数", 4, 2), "西村的“正式候选人数”较少"),
-        ((*UNITS, ("合计", 90, 5, 6)), "“候选人数”的合计写的是6，各单位加起来是7"),
+        (with_column(UNITS, "正式候选人数", 4, 2), "“正式候选人数”一列与读入的“候选人数”不同"),
+        ((*UNITS, ("合计", 90, 5, 6)), "“候选人数”的合计写的是6，各行加起来是7"),
         ((OF_UNITS, ("东村", 40, 3, 41), UNITS[2]), "候选人41名，多于党员40名"),
         (with_column(with_column(UNITS, "应到", 40), "实到", 31), "实到31名，未达到法定人数32名"),
     ],
@@ -76,6 +77,7 @@ def test_what_speaks_against_a_unit(units: Rows, said: str, tmp_path: Path) -> N
     [
         (with_column(PEOPLE, "备注", "", "落选"), "D3“落选”"),
         (with_column(PEOPLE, "是否当选", "是", "否"), "D3“是否当选：否”"),
+        ((*PEOPLE[:-1], (f"{NAMES[4]}（已故）", "西村", 30)), "A6“已故”"),
         (PEOPLE[:-1], "选出1名，少于名额2名"),
         (with_votes(16), "甲立春的得票不超过32人的半数"),
         (with_votes(41), "甲立春的得票多于40人"),
@@ -100,3 +102,8 @@ def test_who_left_and_was_replaced_takes_no_seat(tmp_path: Path) -> None:
 def test_a_corrected_sheet_beside_the_one_read(tmp_path: Path) -> None:
     said = reported(tmp_path, UNITS, PEOPLE, "formal", **{"单位（更正）": UNITS, "代表团": UNITS}).err
     assert ("T873  d.xlsx › 单位（更正）" in said, "代表团" in said) == (True, False)
+
+
+def test_no_reason_for_an_end_is_none(tmp_path: Path) -> None:
+    people = with_column((*PEOPLE, (NAMES[5], "东村", 30)), "终止原因", "无")
+    assert "选出4名，多于名额3名" in reported(tmp_path, people=people).err

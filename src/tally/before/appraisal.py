@@ -11,6 +11,7 @@ from pathlib import Path
 
 from tally.ballots.ballot_columns import VOID_WORDS
 from tally.ballots.ballot_numbers import number_key
+from tally.before.appraisal_doubts import appraisal_doubts
 from tally.before.appraise_file import ABSTAIN, Appraisal, Scale
 from tally.before.groups import given_twice
 from tally.domain.frozen import frozen
@@ -143,7 +144,7 @@ def _read_table(table: Table, appraisal: Appraisal) -> tuple[list[AppraisalSlip]
         if BLANK not in row["remark"] and row["remark"] and row["void"] != "其他":
             remarks.append(row["remark"])
         slips.append(slip)
-    return slips, remarks, problems
+    return slips, remarks, [*problems, *appraisal_doubts(table, sheet, appraisal.subjects)]
 
 
 def _strange_column(problem: Problem) -> Problem:

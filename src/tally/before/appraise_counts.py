@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from itertools import combinations
 
 from tally.before.appraisal import SubjectCount
 from tally.before.appraise_file import Appraisal
@@ -43,6 +44,7 @@ def read_appraisal_counts(appraisal: Appraisal, settings: Settings) -> tuple[Sub
         group.id: _read_sheet(group.counts, f"group ({group.id}).counts", group.valid, appraisal, settings)
         for group in appraisal.groups
     }
+    _warn_of_copies(sheets, settings)
     counts = []
     for subject in appraisal.subjects:
         if not all(subject.key in sheet for sheet in sheets.values()):
@@ -52,6 +54,14 @@ def read_appraisal_counts(appraisal: Appraisal, settings: Settings) -> tuple[Sub
         groups = {group: {**figures, "": valid[group] - sum(figures.values())} for group, figures in given.items()}
         counts.append(SubjectCount(sum(valid.values()), grades, groups))
     return tuple(counts)
+
+
+def _warn_of_copies(sheets: Mapping[str, Mapping[str, Mapping[str, int]]], settings: Settings) -> None:
+    """Warn of two groups with the same figures (T322), unless they are of one mind: a form not typed over."""
+    for (first, one), (second, other) in combinations(sheets.items(), 2):
+        if one == other and sum(sum(map(bool, grades.values())) > 1 for grades in one.values()) > 1:
+            found = say("每个数都与 {first} 的相同；票少，也可能是巧合", first=first)
+            settings.warn("T322", f"group ({second}).counts", found, say("对照两个组的纸质计票单；没有错的不用改"))
 
 
 def _check_groups(appraisal: Appraisal, settings: Settings) -> None:

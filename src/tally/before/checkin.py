@@ -8,17 +8,19 @@ from __future__ import annotations
 import datetime
 from collections import Counter
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from pathlib import Path
 from typing import Annotated, Any, Literal
 
+from tally.before.checkin_doubts import against_the_count
 from tally.before.settings import Settings
 from tally.domain.election import Attendance
 from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.moment import Moment, shown
-from tally.domain.problem import Problem, Problems, error, errors_among
+from tally.domain.problem import Problem, Problems, error, errors_among, place, warning
 from tally.domain.setting import Setting, Version
-from tally.folder.columns import Column, Row, read_rows
+from tally.folder.columns import Column, Row, Rows, read_rows
 from tally.names.normalise import normalise
 from tally.records.record import quorum_record
 from tally.rules.book import RuleBook
@@ -27,16 +29,19 @@ from tally.settings.keys import build
 from tally.sheets.table import Table
 
 KIND = "checkin"
-DELEGATION = Column("delegation", ("代表团", "代表组", "delegation"), required=True)
+DELEGATION = Column("delegation", ("代表团", "代表组", "delegation"), required=True, spans=True)
 NAME = Column("name", ("姓名", "name"), required=True)
-ROLE = Column("role", ("类别", "身份", "参会类别", "role"), required=True)
+ROLE = Column("role", ("类别", "身份", "参会类别", "role"), required=True, spans=True)
 VOTING = "出席"
 ROLES = (VOTING, "列席", "特邀")
+_ROLES_OTHERWISE = {"正式代表": VOTING, "正式": VOTING, "代表": VOTING} | {
+    f"{role}{who}": role for role in ROLES for who in ("代表", "人员")
+}
 _WORDS: Mapping[str, str] = {
     **dict.fromkeys(("到", "到会", "已到", "√", "○", "出席"), "present"),
     **dict.fromkeys(("病假", "因病请假", "因病"), "sick"),
-    **dict.fromkeys(("事假", "因事请假", "因事", "公出"), "business"),
-    **dict.fromkeys(("缺席", "未到", "×"), "absent"),
+    **dict.fromkeys(("事假", "因事请假", "因事", "公出", "公假", "因公请假"), "business"),
+    **dict.fromkeys(("缺席", "缺", "未到", "×"), "absent"),
     "迟到": "late",
 }
 STATES = ("present", "sick", "business", "absent")
@@ -71,18 +76,20 @@ def checkin(path: Path) -> tuple[dict[str, Any], tuple[Problem, ...]]:
 
     Raises `Problems` of the file and: T785 a word for attendance nothing reads, T786 a kind of participant nobody
     knows, T787 another number entitled than the sheet has, T789 latecomers where the sitting does not say how they
-    count, T261 a name twice in a delegation.
+    count, T261 a name twice in a delegation. Warnings: those of `against_the_count`.
     """
     settings = Settings(path, CheckIn)
     data = settings.values
     sittings = [build(Sitting, values) for values in data.get("sitting", ()) if values.whole]
-    rows: Sequence[Row] = ()
+    sheet = Rows((), ())
     table = settings.table(data["sheet"], "attendance", "sheet") if "sheet" in data else None
     if table is not None:
-        rows = _rows(table, sittings, settings)
+        sheet = _rows(table, sittings, settings)
+    rows = sheet.rows
     counts = [_count(rows, sitting, table, settings) for sitting in sittings] if table is not None else []
     voting = sum(row["role"] == VOTING for row in rows)
-    if table is not None and "entitled" in data and voting != data["entitled"]:
+    unknown = any(one.code == "T786" for one in settings.problems)
+    if table is not None and "entitled" in data and voting != data["entitled"] and not unknown:
         settings.add(
             "T787",
             "entitled",
@@ -94,6 +101,13 @@ def checkin(path: Path) -> tuple[dict[str, Any], tuple[Problem, ...]]:
     problems = settings.problems
     if errors_among(problems) or book is None:
         raise Problems(problems)
+    present = {
+        one.column: [each["present"] for each in count.values()] for one, count in zip(sittings, counts, strict=True)
+    }
+    problems += against_the_count(table, sheet, present, _WORDS) if table else ()
+    if len(present) < len(sittings):
+        found, remedy = say("两次清点读的是同一列"), say("每次清点写它自己的那一列；没有再点的，删去那一节")
+        problems.append(warning("T885", place(path.name, "sitting"), found, remedy, "QD2"))
     record = {
         "schema": 1,
         "kind": KIND,
@@ -119,7 +133,7 @@ def checkin(path: Path) -> tuple[dict[str, Any], tuple[Problem, ...]]:
     return record, tuple(problems)
 
 
-def _rows(table: Table, sittings: Sequence[Sitting], settings: Settings) -> list[Row]:
+def _rows(table: Table, sittings: Sequence[Sitting], settings: Settings) -> Rows:
     columns = [Column(f"sitting:{sitting.column}", (sitting.column,), required=True) for sitting in sittings]
     sheet = read_rows(table, (DELEGATION, NAME, ROLE, *columns))
     settings.problems += sheet.problems
@@ -127,7 +141,8 @@ def _rows(table: Table, sittings: Sequence[Sitting], settings: Settings) -> list
     kept = []
     for row in sheet.rows:
         name, delegation = normalise(row["name"]), "".join(row["delegation"].split())
-        kept.append(Row(row.number, {**row.values, "delegation": delegation, "role": row["role"].strip()}, row.columns))
+        role = _ROLES_OTHERWISE.get(row["role"].strip(), row["role"].strip())
+        kept.append(Row(row.number, {**row.values, "delegation": delegation, "role": role}, row.columns))
         if not name.key or not delegation:
             settings.problems.append(
                 error("T260", table.place(row.number), say("这一行没有姓名或代表团"), say("补上，或删去这一行"))
@@ -141,7 +156,7 @@ def _rows(table: Table, sittings: Sequence[Sitting], settings: Settings) -> list
                     say("删去重复的一行；若确是两个人，请在姓名中写出区别（如加上单位）"),
                 )
             )
-        if row["role"].strip() not in ROLES and "role" in row.columns:
+        if role not in ROLES and "role" in row.columns:
             settings.problems.append(
                 error(
                     "T786",
@@ -151,7 +166,7 @@ def _rows(table: Table, sittings: Sequence[Sitting], settings: Settings) -> list
                     "QD1",
                 )
             )
-    return kept
+    return replace(sheet, rows=tuple(kept))
 
 
 def _count(rows: Sequence[Row], sitting: Sitting, table: Table | None, settings: Settings) -> dict[str, Counter[str]]:

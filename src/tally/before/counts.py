@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 
+from tally.before.unread import unread
 from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problem, error
@@ -32,11 +33,13 @@ def read_figures(
 ) -> tuple[tuple[Figures, ...], list[Problem]]:
     """Read rows of figures. With `blanks` an empty cell is a figure that is not there.
 
-    Problems: those of `person_rows`, T737 a cell that is no whole number: an empty one is never taken as nought.
+    Problems: those of `person_rows` and `unread`, T737 a cell that is no whole number: an empty one is never nought.
     """
     problems: list[Problem] = []
     people: dict[str, Figures] = {}
-    for row, name in person_rows(table, (NAME, *columns), problems):
+    sheet = read_rows(table, (NAME, *columns))
+    problems += unread(table, sheet)
+    for row, name in person_rows(table, sheet, problems):
         numbers, found = _numbers(table, row, columns, blanks=blanks)
         problems += found
         people.setdefault(name.key, Figures(name.written, name.key, numbers))
@@ -75,16 +78,11 @@ def _numbers(
     return numbers, problems
 
 
-def person_rows(table: Table, columns: Sequence[Column], problems: list[Problem]) -> Iterator[tuple[Row, Name]]:
+def person_rows(table: Table, sheet: Rows, problems: list[Problem]) -> Iterator[tuple[Row, Name]]:
     """Yield each row that names somebody, and the name; what is wrong with the sheet goes to `problems`.
 
     Problems: T251–T256 (columns), T260 a row without a name, T261 a name twice.
     """
-    return people_of(table, read_rows(table, columns), problems)
-
-
-def people_of(table: Table, sheet: Rows, problems: list[Problem]) -> Iterator[tuple[Row, Name]]:
-    """The same of rows that were read already."""
     problems += sheet.problems
     seen: set[str] = set()
     for row in sheet.rows:

@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import Any
 
 from tally.before.groups import Group, entered_problems
+from tally.before.like_names import like_names
 from tally.before.participants import collected_problem, counted_problems, two_thirds
 from tally.before.privacy import by_strokes, hidden_remarks
 from tally.before.recommend_counts import read_meeting_counts
@@ -60,6 +61,10 @@ def recommend(path: Path) -> tuple[dict[str, Any], tuple[Problem, ...]]:
         for post, post_count in zip(recommendation.posts, count.posts, strict=True):
             settings.problems += count_problems(post_count, post, spellings, place(path.name, post.office))
         settings.problems += across_problems(count, spellings, path.name)
+        for at, (post, post_count) in enumerate(zip(recommendation.posts, count.posts, strict=True)):
+            named = {*post_count.people, *(talks[at] if len(talks) == len(count.posts) else ())}
+            listed = {who.key for who in post.listed}
+            settings.problems += like_names(named, listed, spellings, place(path.name, post.office))
     problems = [*settings.problems, *order_problems(recommendation, path.name)]
     if count is None or errors_among(problems):
         raise Problems(problems)

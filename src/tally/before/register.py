@@ -7,9 +7,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import field
 from datetime import date
 
-from tally.before.counts import people_of
+from tally.before.counts import person_rows
 from tally.before.settings import Settings
-from tally.before.unread import unread_words
+from tally.before.unread import unread
 from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, place
@@ -63,16 +63,16 @@ def read_register(
     """Read a register; `attributes` are headings of further columns that say 是 or 否.
 
     Problems: those of `person_rows`, T770 a cell that is neither 是 nor 否, T771 a date of birth without its year or
-    month, or none where `every_age` on the reference day must be known; T885 words that were not read.
+    month, or none where `every_age` on the reference day must be known; those of `unread`.
     """
     extra = tuple(Column(f"attribute:{word}", (word,), required=True) for word in attributes)
     problems: list[Problem] = []
     people: dict[str, Delegate] = {}
     sheet = read_rows(table, (*COLUMNS, *extra))
-    for row, name in people_of(table, sheet, problems):
+    for row, name in person_rows(table, sheet, problems):
         delegate = _delegate(table, row, name, reference, attributes, problems)
         people.setdefault(name.key, delegate)
-    problems += unread_words(table, sheet, settled={row.number for row in sheet.rows if row["ended"]})
+    problems += unread(table, sheet, settled={row.number for row in sheet.rows if row["ended"] not in NO})
     if every_age and reference:
         problems += [
             error(
@@ -132,7 +132,7 @@ def _delegate(
         votes=row["votes"],
         allotted=_flag(table, row, "allotted", problems),
         route=row["route"],
-        ended=row["ended"],
+        ended="" if row["ended"] in NO else row["ended"],
         position=row["position"],
         attributes={word: _flag(table, row, f"attribute:{word}", problems) for word in attributes},
     )

@@ -8,28 +8,39 @@ from __future__ import annotations
 
 import hashlib
 import json
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from pathlib import Path
 
 from tally.ballots.ballot_numbers import number_key
 from tally.ballots.files.paths import SUFFIXES
+from tally.ballots.of_one_name import counted_as_one
 from tally.ballots.rulings.rulings_file import Rulings
 from tally.before.groups import given_twice
 from tally.before.recommend_file import FILE, Form, Recommendation
 from tally.before.recommend_posts import Post
 from tally.counting.piles import read_piles
-from tally.domain.ballot import Batch, Choice
+from tally.domain.ballot import Batch, Choice, WriteIn
 from tally.domain.election import Attendance, Contest, Election, Method
 from tally.domain.frozen import frozen
 from tally.domain.kinds import Kind, Stage
 from tally.domain.legend import LEGENDS, Legend, Mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error, errors_among, place
+from tally.names.namesakes import contrary_notes
 from tally.names.normalise import normalise
 from tally.sheets.workbook import DELIMITED, open_workbook
 
 TICK = Legend(approve=("○", "√"), oppose=(), abstain=("",))
+_RETYPE = say("照推荐票改正这些格：推荐的填 √，没有推荐的留空；三种意见的照票上的符号填")
+# Those of ballots name settings and rulings that only an election has.
+_REMEDIES = {
+    "T322": say("对照推荐票删去重复的行，补上漏录的那一摞"),
+    "T339": _RETYPE,
+    "T681": _RETYPE,
+    "T512": say("是两个人的，把区别写进姓名里（如 大王建国、小王建国），再计一次"),
+}
 NOT_POSTS = frozenset({"说明", "填写说明", "裁定"})
 
 
@@ -76,6 +87,7 @@ def read_slips(recommendation: Recommendation, folder: Path) -> Pile:
     slips: dict[str, tuple[Slip, ...]] = {}
     spellings: dict[str, str] = {}
     files: list[str] = []
+    written_in: list[WriteIn] = []
     problems = given_twice(folder, sources)
     for group, written in sources.items():
         paths = [str(folder / file) for file in written]
@@ -91,8 +103,20 @@ def read_slips(recommendation: Recommendation, folder: Path) -> Pile:
             continue
         batches = [[pile for pile in read.batches[post.id] if isinstance(pile, Batch)] for post in recommendation.posts]
         slips[group], found = _joined(batches, recommendation, spellings)
+        written_in += (one for piles in batches for pile in piles for one in pile.write_ins)
         problems += found
+    problems += () if any(one.code == "T512" for one in problems) else _of_one_name(written_in)
     return Pile(slips, spellings, tuple(sorted(files)), tuple(problems))
+
+
+def _of_one_name(written_in: Iterable[WriteIn]) -> Iterator[Problem]:
+    """Warn of a name whose notes may mean two people, 王建国（大） and 王建国（小） (T512)."""
+    notes = defaultdict[str, set[str]](set)
+    for one in written_in:
+        notes[one.key].add(one.note)
+    for key in sorted(notes):
+        if contrary := contrary_notes(sorted(notes[key])):
+            yield _of_slips(counted_as_one(FILE, key, contrary))
 
 
 def digest(pile: Pile) -> str:
@@ -112,7 +136,7 @@ def _of_slips(problem: Problem) -> Problem:
     """Return a problem of the ballots' reader as one of slips: the file it points to, and no word of ballots."""
     where = problem.place.replace("election.toml", FILE)
     if problem.code != "T352":
-        return replace(problem, place=where)
+        return replace(problem, place=where, remedy=_REMEDIES.get(problem.code, problem.remedy))
     return error("T741", where, say("给出的文件里没有这个职位的工作表"), say("每个职位一张工作表，名称同 office 或 id"))
 
 

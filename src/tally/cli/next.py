@@ -73,6 +73,8 @@ def command(
 def _attendance_to_write(following: Sequence[NextElection]) -> Message:
     if any(next_election.present is None for next_election in following):
         return say("清点参加投票的人数，写进 election.toml 的 voted，再计票。")
+    if not any(next_election.same_electors for next_election in following):
+        return say("人数是照全体委员写的：清点后改 election.toml 的 present，再计票。")
     return say("人数是照上一次写的：清点后改 election.toml 的 present，再计票。")
 
 

@@ -35,11 +35,16 @@ def signed_in(grid: Grid) -> Iterator[tuple[int, int]]:
         roles = [at for at, text in enumerate(grid.row_texts(head)) if "职" not in text]  # a delegate may be a clerk
         rows = [row for row in rows if any(row) and all(row[at] != "工作人员" for at in roles)]
         for at in columns:
-            signed = [row for row in rows if row[at] and (_CAME.fullmatch(fold(row[at])) or row[at] in row[:at])]
+            signed = [row for row in rows if row[at] and (_CAME.fullmatch(fold(row[at])) or _is_a_signature(row, at))]
             people = {tuple(text for text in row if not text.isascii()) for row in signed}
             came = len(people if "时间" in grid.text(head, at) else signed)  # a machine notes who comes in twice
             absent = sum(_ABSENT.fullmatch(fold(row[at])) is not None for row in rows)
             yield from [(came, absent if came + absent == len(rows) and len(named) == 1 else 0)] if came else ()
+
+
+def _is_a_signature(row: Sequence[str], at: int) -> bool:
+    """Whether a cell repeats the row's name; 事假 may repeat an earlier sitting's."""
+    return row[at] in row[:at] and not _ABSENT.fullmatch(fold(row[at]))
 
 
 def _heading_row(grid: Grid) -> Sequence[int]:

@@ -44,6 +44,7 @@ K = TypeVar("K")
 
 _TIERS = 5  # rows of headings
 _NUMBERED = regex(r"(?s)(\d+).*|\D+[(（](\d+)号?[)）]")
+_LETTERED = regex(r"^[A-Z](?=[.．、]\s*[^\x00-\x7f])")  # as forms number their options
 _WRITE_IN = regex(r"(?:另选他?人|另推他人|推荐人选)(\d{0,3})(符号)?")
 
 
@@ -186,7 +187,8 @@ def _headed_otherwise(grid: Grid, row: int, columns: Sequence[int], keys: Mappin
     own = [grid.text(row, column).strip() for column in columns]
     places = {column: str(at) for at, column in enumerate(sorted(columns), 1)}
     in_order = [places[column] for column in columns]
-    given = [one[1] or one[2] if one else "" for one in map(_NUMBERED.fullmatch, own)]
+    lettered = (_LETTERED.sub(lambda letter: str(ord(letter[0]) - ord("@")), text) for text in own)
+    given = [one[1] or one[2] if one else "" for one in map(_NUMBERED.fullmatch, lettered)]
     numbers = [number or place for number, place in zip(given, in_order, strict=True)] if any(given) else []
     for line in range(max(row - 3, 0), row + bool(numbers and numbers != own)):
         texts = numbers if line == row else [grid.text(line, column).strip() for column in columns]

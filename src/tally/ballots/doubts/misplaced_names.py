@@ -15,29 +15,30 @@ from tally.domain.election import Contest
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
-from tally.names.normalise import name_key
-from tally.names.titles import LONGEST
+from tally.names.normalise import name_key, normalise
+from tally.names.titles import LONGEST, LONGEST_TOLD
 from tally.sheets.grid import Grid
 
 _NEAR = 4  # cells behind or below a name
+_ROUND = ((0, 1), (1, 0), (-1, 0))  # behind, below, above
 _LEADERS = 3  # a secretary and two deputies may stand first
 _GENDERS = ("男", "女")
 _BY_STROKES = regex("(?<![不未没非])[按以依]照?姓[氏名]笔[画划]")
 
 
 def misplaced_names(grid: Grid, contest: Contest) -> Iterator[Problem]:
-    """Warn where two candidates have, beside or below their names, the position that the list gives another (T219)."""
+    """Warn where two candidates have, by their names, the position that the list gives another (T219)."""
     owners = {who.position: who for who in contest.candidates if who.position}
-    if len(owners) < 2 or not grid.told(owners.__contains__).any():
+    if len(owners) < 2 or not grid.told(lambda text: text in owners or _bracketed(text) in owners).any():
         return
     people = {who.key: who for who in contest.candidates if who.position}
-    named = grid.told(lambda text: len(text) <= LONGEST and name_key(text) in people)
+    named = grid.told(lambda text: len(text) <= LONGEST_TOLD and name_key(text) in people)
     cells = np.argwhere(named[grid.codes])[: 4 * len(people)].tolist()
-    for down, right in ((0, 1), (1, 0)):
+    for down, right in _ROUND:
         astray = []
         for column, row in cells:
             who = people[name_key(grid.text(row, column))]
-            near = [grid.text(row + down * step, column + right * step) for step in range(1, _NEAR + 1)]
+            near = _near(grid, row, column, down, right)
             if who.position not in near and (other := next((text for text in near if text in owners), "")):
                 astray.append((grid.place(row, column), who.name, other))
         if len({name for _, name, _ in astray}) > 1:
@@ -52,18 +53,28 @@ def misplaced_names(grid: Grid, contest: Contest) -> Iterator[Problem]:
             return
 
 
+def _near(grid: Grid, row: int, column: int, down: int, right: int) -> list[str]:
+    """Return what stands in the brackets of a name, and in the next cells one way."""
+    cells = ((row + down * step, column + right * step) for step in range(1, _NEAR + 1))
+    return [_bracketed(grid.text(row, column)), *(grid.text(*cell) for cell in cells if cell[0] >= 0)]
+
+
+def _bracketed(text: str) -> str:
+    return normalise(text).note if text.endswith((")", "）")) and len(text) <= LONGEST_TOLD else ""
+
+
 def of_other_gender(grid: Grid, contest: Contest) -> Iterator[Problem]:
     """Warn where a man of the list has 女 beside or below his name and a woman 男 (T219). One alone is a slip there."""
     people = {who.key: who for who in contest.candidates if who.gender in _GENDERS}
-    if not people or "女" not in grid.texts:
+    if not people or not any("女" in text for text in grid.texts):
         return
-    named = grid.told(lambda text: len(text) <= LONGEST and name_key(text) in people)
+    named = grid.told(lambda text: len(text) <= LONGEST_TOLD and name_key(text) in people)
     cells = np.argwhere(named[grid.codes])[: 4 * len(people)].tolist()
-    for down, right in ((0, 1), (1, 0)):
+    for down, right in _ROUND:
         astray: dict[str, tuple[str, str]] = {}
         for column, row in cells:
             who = people[name_key(grid.text(row, column))]
-            near = (grid.text(row + down * step, column + right * step) for step in range(1, _NEAR + 1))
+            near = _near(grid, row, column, down, right)
             if (said := next((text for text in near if text in _GENDERS), who.gender)) != who.gender:
                 astray.setdefault(said, (grid.place(row, column), who.name))
         if len(astray) == len(_GENDERS):

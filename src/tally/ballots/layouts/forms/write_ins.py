@@ -21,7 +21,8 @@ from tally.domain.problem import Problem, error
 from tally.domain.regex import regex
 from tally.sheets.grid import Grid
 
-_NO_NAME = frozenset({*UNANSWERED, *NOTHING, *EMPTY_BOXES})  # an option 另选他人 that was not ticked
+# An option 另选他人 that was not ticked; so is 0, which is no word.
+_NO_NAME = frozenset({*UNANSWERED, *NOTHING, *EMPTY_BOXES, "FALSE", "False"})
 _ANOTHER_OFFICE = regex("副?书记|后备|[乡镇]长")
 _AN_INSTRUCTION = regex(
     "(不[得能可要]|勿|含)[^，,；;()（）]{0,30}|[^，,；;()（）]{0,30}(另行(选举|投票)|除外)(?=[，,；;)）])"
@@ -38,6 +39,7 @@ def with_write_ins(grid: Grid, row: int, questions: Sequence[Question]) -> tuple
     if not asked:
         return grid, []
     codes, unanswered = grid.codes.copy(), grid.told(lambda text: text.strip() in _NO_NAME)
+    unanswered |= grid.among([grid.texts.index("0")] if "0" in grid.texts else [])
     several = len({one.contest.id for one in questions}) > 1
     boxes, plain, problems = Counter[str](), dict[int, str](), list[Problem]()
     for column in asked:

@@ -254,4 +254,11 @@ def test_a_small_box_that_was_added_at_the_end_too(box: list[str], asked: bool, 
     typed(tmp_path / "票.xlsx", [*CLOSE, "○○×○", "○○○×", "○○×○"])
     typed(tmp_path / "流动票箱.xlsx", box)
     run = trial(tmp_path, "票.xlsx", "流动票箱.xlsx")
-    assert ("3张票与 票.xlsx › 党委委员 末尾的依次相同" in run.out) == asked, run.out + run.err
+    assert ("3张票与 票.xlsx › 党委委员 末尾的那几张相同" in run.out) == asked, run.out + run.err
+
+
+def test_a_small_box_that_was_typed_again_in_another_order(tmp_path: Path) -> None:
+    box = ["○○×○", "○○○×", "×○○○", "○○×○", "○×○○", "○○○×"]
+    typed(tmp_path / "票.xlsx", [*CLOSE, *box])
+    typed(tmp_path / "流动票箱.xlsx", sorted(box))
+    assert "6张票与 票.xlsx › 党委委员 末尾的那几张相同" in trial(tmp_path, "票.xlsx", "流动票箱.xlsx").out

@@ -67,3 +67,26 @@ def test_tally_sheets_with_no_gap_between_them(title: Rows, tmp_path: Path) -> N
     assert run.status == 0, run.out
     contest = run.json["contests"][0]
     assert ([who["approve"] for who in contest["candidates"]], contest["ballots"]["valid"]) == ([45, 40, 32, 19], 47)
+
+
+def test_a_further_sheet_of_names_without_numbers(tmp_path: Path) -> None:
+    sheets = {
+        "党委委员": [("票号", "赞成的候选人"), *enumerate(LISTS, 1)],
+        "Sheet2": [("赞成的候选人",), *zip(LISTS, strict=True)],
+    }
+    a_workbook(tmp_path / "b.xlsx", sheets)
+    assert "却没有“票号”一列，没有读入" in tally("count", "b.xlsx", "--seats", "3", cwd=tmp_path).err
+
+
+def test_names_without_numbers_below_a_tally_sheet(tmp_path: Path) -> None:
+    figures = [(name, some, 20 - some, 0) for name, some in zip(OURS, (18, 15, 12, 9), strict=True)]
+    sheet = [("收回", 20, "有效", 20, "无效", 0), ("候选人姓名", "赞成", "不赞成", "弃权"), *figures, (), ()]
+    run = trial(tmp_path, [*sheet, ("赞成的候选人",), *zip(LISTS, strict=True)], "3")
+    assert run.status == 1, run.out
+
+
+def test_a_sheet_of_names_without_numbers_beside_a_tally_sheet(tmp_path: Path) -> None:
+    figures = [(name, some, 20 - some, 0) for name, some in zip(OURS, (18, 15, 12, 9), strict=True)]
+    sheet = [("收回", 20, "有效", 20, "无效", 0), ("候选人姓名", "赞成", "不赞成", "弃权"), *figures]
+    a_workbook(tmp_path / "b.xlsx", {"Sheet1": [("赞成的候选人",), *zip(LISTS, strict=True)], "Sheet2": sheet})
+    assert "T879  b.xlsx › Sheet1" in tally("count", "b.xlsx", "--seats", "3", cwd=tmp_path).err

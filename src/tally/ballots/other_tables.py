@@ -44,7 +44,8 @@ def ballots_beside_figures(grid: Grid, contests: Sequence[Contest], setting: Set
     codes = _without_figures(grid, blocks_of(grid))
     rest = replace(grid, codes=codes)
     tables = ((band.start, table) for band in _runs(codes.any(axis=0)) for table in _pieces(rest, band))
-    return next((row for row, one in tables if one.filled() < grid.filled() and _layout(one, contests, setting)), None)
+    some = ((row, one) for row, one in tables if one.filled() < grid.filled())
+    return next((row for row, one in some if _layout(one, contests, setting) or _lists_names(one, contests)), None)
 
 
 def signs_beside_figures(grid: Grid, contests: Sequence[Contest]) -> bool:

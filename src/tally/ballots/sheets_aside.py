@@ -60,7 +60,8 @@ def against_the_piles(reading: Reading, election: Election) -> list[Problem]:
         else:
             problems += (notes := notes_on(grid, piles, election, own_names(election) if reading.piles else None))
             problems += stray_names(grid, reading.piles, election.contests, said=notes) if not reading.refused else ()
-            problems += (*headless(grid, election), *noted_beside(grid)) if piles else ()
+            problems += headless(grid, election) if reading.piles else ()
+            problems += noted_beside(grid) if piles else ()
             problems += (*not_mended(grid, piles, election.method.legend, own=False), *numbered_on(grid, piles))
             if grid.sheet == COVER:
                 problems += [*other_cover(grid, election)] or against_cover(grid, piles, election)

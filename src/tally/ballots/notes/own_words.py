@@ -269,6 +269,8 @@ def headless(grid: Grid, election: Election) -> Iterator[Problem]:
             or _chosen_in_cells(grid, row, names)
         ):
             found = say("这张工作表像是选票，却没有表头，没有读入")
+            if any("赞成的" in text for text in texts):
+                found = say("这张工作表像是选票，却没有“票号”一列，没有读入")
             yield warning("T879", grid.place(row), found, say("是选票的，接到录入表的末尾"))
 
 

@@ -22,6 +22,7 @@ from tally.counting.twice.piles_twice import is_distinct
 from tally.counting.twice.row_for_row import row_for_row
 from tally.counting.twice.rows_twice import COPY
 from tally.counting.twice.seldom_rows import is_seldom
+from tally.domain.ballot import Marks
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, warning
 from tally.domain.remedies import CHECK_THESE_BALLOTS
@@ -151,15 +152,21 @@ def false_starts(canvass: Canvass, result: ContestResult, said: Sequence[Problem
                 first=longer,
                 names=names,
             )
-        elif size > 1 and (few == many[:, -size:]).all():
+        elif _are_the_same_in_any_order(few, many[:, -size:]):
             yield say(
-                "先核对 {pile}：{count}张票与 {first} 末尾的依次相同。"
+                "先核对 {pile}：{count}张票与 {first} 末尾的那几张相同。"
                 "可能是巧合；要是已经补录在那里了，不要计它，关系到{names}的结果。",
                 pile=name,
                 count=size,
                 first=longer,
                 names=names,
             )
+
+
+def _are_the_same_in_any_order(one: Marks, other: Marks) -> bool:
+    """Whether a few ballots are row for row some others, or in another order if they are of several kinds."""
+    ours, theirs = (order_of(marks).tolist() for marks in (one, other))
+    return len(ours) > 1 and (ours == theirs or (sorted(ours) == sorted(theirs) and len({*ours}) >= _SIZES))
 
 
 def _is_seldom(pile: Pile, result: ContestResult) -> bool:

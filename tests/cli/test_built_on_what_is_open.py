@@ -221,7 +221,8 @@ def test_one_tally_sheet_for_all_posts(plenary: Path) -> None:
     head = [("领回", 5, "有效", 5, "无效", 0), ("职务", "姓名", "赞成", "不赞成", "弃权")]
     rows = [(office, name, 5, 0, 0) for office, people in POSTS.items() for name in people]
     a_workbook(plenary / "ballots.xlsx", {"Sheet1": [*head, *rows]})
-    assert "每种选票各用一张工作表" in tally("count", "ballots.xlsx", cwd=plenary).err
+    said = tally("count", "ballots.xlsx", cwd=plenary).err
+    assert ("党委书记、党委副书记的票数写在同一张表里" in said, said.count("错误 T")) == (True, 1), said
 
 
 @pytest.mark.parametrize("name", ["revote", "再次投票"])
@@ -245,3 +246,31 @@ def test_the_report_upward_tells_of_the_preliminary_vote(tmp_path: Path) -> None
     vote(formal := tmp_path / "next/formal", {"党委委员": dict.fromkeys(NAMES[:5], 57)}, 60, seats=5)
     tally("report", "--only", "D15", "--format", "txt", cwd=formal)
     assert "候选人经差额预选产生。" in next((formal / "out").glob("D15*.txt")).read_text(encoding="utf-8")
+
+
+@pytest.mark.parametrize(("ballots", "asked"), [(47, True), (48, False)])
+def test_people_went_home_and_the_number_present_stayed(ballots: int, asked: bool, two_votes: Path) -> None:
+    vote(revote := two_votes / "revote", {"党委委员": {NAMES[4]: 35, NAMES[5]: 10}}, ballots, seats=1)
+    said = tally("count", "ballots.xlsx", "--collected", ballots, cwd=revote).err
+    assert (f"实到写的是60名，选票却只有{ballots}张" in said) is asked
+
+
+@pytest.mark.parametrize(
+    ("entitled", "present", "asked"),
+    [(76, 60, True), (75, 60, False), (60, 47, True), (38, 30, False), (60, 30, False)],
+)
+def test_a_teams_sheet_gives_the_halls_attendance(entitled: int, present: int, asked: bool, tmp_path: Path) -> None:
+    an_election_folder(tmp_path, 2, NAMES[:3], HALL)
+    for team, votes in (("一组", (28, 22, 9)), ("二组", (25, 24, 11))):
+        head = [
+            (f"应到代表{entitled}名，实到代表{present}名",),
+            ("领回", 30, "有效", 30, "无效", 0),
+            ("姓名", "赞成", "不赞成", "弃权"),
+        ]
+        rows = ((name, some, 30 - some, 0) for name, some in zip(NAMES, votes, strict=False))
+        a_workbook(
+            tmp_path / f"{team}.xlsx",
+            {"党委委员": [*head, *rows, (), ("2.本表一式两份，由监票人、计票人签字后交总监票人。",)]},
+        )
+    run = tally("count", "一组.xlsx", "二组.xlsx", cwd=tmp_path)
+    assert (run.status, "不够法定人数；计票没有按它算" in run.err, "T885" in run.err) == (0, asked, False), run.err

@@ -59,6 +59,8 @@ def renamed(row: int, name: str) -> Rows:
         with_column(CAME, "备注", "团长", *[""] * 7, "提前离会"),
         with_column(with_column(CAME, "离会时间", "无"), "出生年代", "80年代"),
         renamed(7, f"{NAMES[0]}（二团）"),
+        [*CAME, ("列席人员",), ("", "高小寒", "列席", "到", "到"), (), ("会务组：高山", "", "核对人：林青")],
+        with_column([*CAME[:-1], (*CAME[-1][:4], "到")], "备注", "下午回村处理火情"),
         [(*row[:2], "正式代表", *row[3:]) if at else row for at, row in enumerate(CAME)],
     ],
 )
@@ -80,6 +82,7 @@ def test_a_sound_attendance_sheet(rows: Rows, tmp_path: Path) -> None:
         ([("签到表（实到7人）",), *CAME], "表上写的是7名"),
         (with_column(CAME, "选举（复点）", "事假"), "“选举（复点）”一列与读入的“选举”不同"),
         (with_column(CAME, "下午", "事假", *["到"] * 7, "事假"), "“下午”一列也是到会情况"),
+        (with_column(CAME, "备注", "下午回村处理火情"), "少1人就不够法定人数，而算作到会的人里有1人写着备注：F2"),
         (renamed(7, NAMES[0]), "各算了两人：第2/8行"),
     ],
 )
@@ -152,7 +155,7 @@ def test_one_person_or_two(one: str, other: str, code: str, tmp_path: Path) -> N
 def test_votes_that_were_counted_by_hand(rows: Rows, said: str, tmp_path: Path) -> None:
     settings = CIRCLE.format(top='order = "talk-first"', circle=f"{FORTY}\nvalid = 40\ninvalid = 0")
     settings += POST.format(source='counts = "b.xlsx"') + "valid = 40\nempty = 0\n"
-    assert said in run(tmp_path, "recommend", settings, {"副镇长": [("姓名", "票数", "备注"), *rows]}).err
+    assert said in run(tmp_path, "recommend", settings, {"副镇长": [("姓名", "得票数", "备注"), *rows]}).err
 
 
 def graded() -> list[list[object]]:
@@ -164,6 +167,7 @@ def graded() -> list[list[object]]:
     ("rows", "code"),
     [
         ([[*row[:3], "建议旧规定作废"] if row[0] == 3 else row for row in graded()], ""),
+        ([*graded(), [], ["录入人：高山", "", "复核人：林青"]], ""),
         ([[*row[:3], "此票作废"] if row[0] == 3 else row for row in graded()], "T885"),
         ([[row[0], *graded()[at % 20][1:]] for at, row in enumerate(graded())], "T322"),
         ([[*row[:2], "", ""] if at >= 35 else row for at, row in enumerate(graded())], "T876"),

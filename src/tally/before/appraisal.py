@@ -6,7 +6,7 @@ import hashlib
 import re
 from collections import Counter
 from collections.abc import Mapping, Sequence
-from dataclasses import field
+from dataclasses import field, replace
 from pathlib import Path
 
 from tally.ballots.ballot_columns import VOID_WORDS
@@ -17,7 +17,7 @@ from tally.before.groups import given_twice
 from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error
-from tally.folder.columns import Column, Row, read_rows
+from tally.folder.columns import Column, Row, is_signed, read_rows
 from tally.sheets.paths import SheetPath, shown_path
 from tally.sheets.table import Table
 from tally.sheets.workbook import open_workbook, the_sheet
@@ -135,6 +135,8 @@ def _table(written: str, folder: Path) -> Table:
 def _read_table(table: Table, appraisal: Appraisal) -> tuple[list[AppraisalSlip], list[str], list[Problem]]:
     columns = [Column(subject.key, (subject.name, subject.key), required=True) for subject in appraisal.subjects]
     sheet = read_rows(table, (*columns, NUMBER, VOID, REMARK))
+    slips_only = (row for row in sheet.rows if not is_signed([*filter(str.strip, row.values.values())]))
+    sheet = replace(sheet, rows=tuple(slips_only))
     problems = [_strange_column(problem) if problem.code == "T255" else problem for problem in sheet.problems]
     slips, remarks = [], []
     seen: dict[int | str, int] = {}

@@ -104,7 +104,8 @@ def checkin(path: Path) -> tuple[dict[str, Any], tuple[Problem, ...]]:
     present = {
         one.column: [each["present"] for each in count.values()] for one, count in zip(sittings, counts, strict=True)
     }
-    problems += against_the_count(table, sheet, present, _WORDS) if table else ()
+    spare = sum([*present.values()][-1]) - (quorum(book, Attendance(data["entitled"], 0)).need or 0)
+    problems += against_the_count(table, sheet, present, _WORDS, spare) if table else ()
     if len(present) < len(sittings):
         found, remedy = say("两次清点读的是同一列"), say("每次清点写它自己的那一列；没有再点的，删去那一节")
         problems.append(warning("T885", place(path.name, "sitting"), found, remedy, "QD2"))
@@ -139,11 +140,12 @@ def _rows(table: Table, sittings: Sequence[Sitting], settings: Settings) -> Rows
     settings.problems += sheet.problems
     seen: dict[tuple[str, str], int] = {}
     kept = []
-    for row in sheet.rows:
+    headings = {number for number, cells in enumerate(table.rows) if _heads_the_guests(cells)}
+    for row in (row for row in sheet.rows if row.number not in headings):
         name, delegation = normalise(row["name"]), "".join(row["delegation"].split())
         role = _ROLES_OTHERWISE.get(row["role"].strip(), row["role"].strip())
         kept.append(Row(row.number, {**row.values, "delegation": delegation, "role": role}, row.columns))
-        if not name.key or not delegation:
+        if not name.key or not (delegation or role in ROLES[1:]):
             settings.problems.append(
                 error("T260", table.place(row.number), say("这一行没有姓名或代表团"), say("补上，或删去这一行"))
             )
@@ -167,6 +169,12 @@ def _rows(table: Table, sittings: Sequence[Sitting], settings: Settings) -> Rows
                 )
             )
     return replace(sheet, rows=tuple(kept))
+
+
+def _heads_the_guests(cells: Sequence[str]) -> bool:
+    """Whether a row is only a heading such as 列席人员."""
+    texts = {text.strip() for text in cells} - {""}
+    return len(texts) == 1 and _ROLES_OTHERWISE.get(text := min(texts), text) in ROLES[1:]
 
 
 def _count(rows: Sequence[Row], sitting: Sitting, table: Table | None, settings: Settings) -> dict[str, Counter[str]]:

@@ -16,20 +16,41 @@ from tally.names.normalise import name_key, normalise
 from tally.sheets.table import Table
 
 _PRESENT = regex(r"实到(?:会|代表|党员|人数){0,2}[:：\s]*(\d{1,6})")
+_SAYS_WHO = regex(r"(|无|[/—-]+|.{0,6}(团长|组长|主席团.{0,2}|[监计]票人|召集人|书记|委员)|女|\w{1,4}族)")
 _RECOUNT = say("再点一遍人数；表上的数对的，改正各人的到会情况")
 
 
 def against_the_count(
-    table: Table, sheet: Rows, present: Mapping[str, Sequence[int]], words: Mapping[str, str]
+    table: Table, sheet: Rows, present: Mapping[str, Sequence[int]], words: Mapping[str, str], spare: int
 ) -> Iterator[Problem]:
     """Yield the warnings. `present` has for each column that was counted the figure of each delegation, `words` the
-    state that each word for attendance stands for."""
+    state that each word for attendance stands for; `spare` is how many more came than a quorum needs."""
     there = {row.number for row in sheet.rows if row["role"] == "出席" and _came(row.values, words)}
     yield from (said := [*unread(table, sheet, {row.number for row in sheet.rows} - there, nameless=True)])
+    yield from () if any(one.code == "T885" for one in said) else _remarks(table, sheet, there, spare)
     named = {one.found.values.get("heading") for one in said}
     yield from (one for one in _counted_again(table, sheet, words) if one.found.values["heading"] not in named)
     yield from _own_figures(table, sheet, present, words)
     yield from _in_two_delegations(table, sheet, there)
+
+
+def _remarks(table: Table, sheet: Rows, there: Collection[int], spare: int) -> Iterator[Problem]:
+    """Warn of remarks in whatever words on more of those present than the quorum can spare (T885)."""
+    columns = [at for at, text in enumerate(table.rows[sheet.header]) if "".join(text.split()) in ("备注", "说明")]
+    cells = [
+        (row, at) for row in sorted(there) for at in columns if not _SAYS_WHO.fullmatch(table.text(row, at).strip())
+    ]
+    if 0 <= spare < len(cells):
+        shown = tuple(table.place(*cell).rpartition(" › ")[2] for cell in cells[:SHOWN])
+        found = say(
+            "少{fewer}人就不够法定人数，而算作到会的人里有{count}人写着备注：{cells}",
+            fewer=spare + 1,
+            count=len(cells),
+            cells=shown,
+        )
+        yield warning(
+            "T885", table.place(*cells[0]), found, say("看一遍这些备注；投票时不在的，改正他的到会情况"), "QD2"
+        )
 
 
 def _came(values: Mapping[str, str], words: Mapping[str, str]) -> bool:

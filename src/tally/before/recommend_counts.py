@@ -16,7 +16,7 @@ from tally.domain.problem import Problem, Problems, error, place
 from tally.folder.columns import Column
 from tally.sheets.workbook import Workbook
 
-VOTES = Column("votes", ("票数", "推荐票", "得推荐票", "同意", "votes"), required=True)
+VOTES = Column("votes", ("票数", "推荐票", "得推荐票", "得票数", "得票", "推荐票数", "同意", "votes"), required=True)
 OPPOSE = Column("oppose", ("不同意", "oppose"))
 ABSTAIN = Column("abstain", ("弃权", "abstain"))
 SLIPS = Column("slips", ("票数", "张数", "写有此人的票数", "slips"), required=True)
@@ -55,7 +55,8 @@ def read_meeting_counts(
         settings.problems += problems
         spellings.update({person.key: person.name for person in people})
         settings.problems += _not_counted(post, people, place(table.file, table.sheet))
-        posts.append(_post_count(post, people, groups, recommendation.groups))
+        if all(one.code != "T253" for one in problems):  # without its column no sum can hold
+            posts.append(_post_count(post, people, groups, recommendation.groups))
     across = _across(workbook, spellings, settings.problems)
     if circle.valid is None or circle.invalid is None or len(posts) < len(recommendation.posts):
         return None

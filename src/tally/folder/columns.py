@@ -116,6 +116,8 @@ def _annotates(table: Table, row: int, header: int, entry: int) -> bool:
         return False
     if [*map(_folded, filled)] == [_folded(cell) for cell in _cells(table, header) if cell.strip()]:
         return True
+    if is_signed(filled):
+        return True
     first = filled[0]
     among_people = first.isdecimal() or {"男", "女"} & {*filled} or is_likely_name(table.text(row + 1, entry))
     if _ALSO_NAMES.fullmatch(_folded(name)) and among_people:
@@ -128,6 +130,15 @@ def _annotates(table: Table, row: int, header: int, entry: int) -> bool:
     if len(filled) == 1 and annotates(first):
         return True
     return not name and (all(map(annotates, filled)) or is_total(re.split("[，,；;（(]", first)[0]))
+
+
+def is_signed(texts: Sequence[str]) -> bool:
+    """Whether the filled cells of a row only say who made the sheet, each behind its label.
+
+    >>> is_signed(["会务组：高山", "核对人：林青"]), is_signed(["高山", "核对人：林青"]), is_signed([])
+    (True, False, False)
+    """
+    return all("：" in text or ":" in text for text in texts) and any(map(is_remark, texts))
 
 
 def _left_out(table: Table, rows: Sequence[int]) -> list[Problem]:

@@ -3,10 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 
 from tally.ballots.by_hand.cut_off import CutOff
 from tally.domain.election import Contest, Election
 from tally.domain.message import Message, say
+from tally.rules.meeting import election_quorum
+from tally.rules.rulebook import rule_book
 
 COUNT_HEADS = say("对照签了字的清点人数报告单，核对 present")
 
@@ -44,6 +47,20 @@ def more_present(noted: int, votes: Sequence[int], contest: Contest, election: E
         return None
     figures = {"noted": noted, "present": present}
     return say("照这里实到{noted}名，计票按{present}名；差的票要是投了而没有录入，当选的人可能不同", **figures)
+
+
+def misses_the_quorum(entitled: int, present: int, election: Election) -> Message | None:
+    """Return that two numbers noted together are no quorum, where the election's are one. One of the two is the
+    election's own, and so they are the hall's, on whichever team's sheet they stand."""
+    there = election.attendance
+    if not election.title or (entitled == there.entitled) == (present == there.present) or present > entitled:
+        return None
+    book, noted = rule_book(election), replace(election, attendance=replace(there, entitled=entitled, present=present))
+    if 2 * present <= entitled or election_quorum(book, noted).holds or not election_quorum(book, election).holds:
+        return None  # less than half is a team's or a place's share
+    return say(
+        "表里写着应到{entitled}名、实到{present}名，不够法定人数；计票没有按它算", entitled=entitled, present=present
+    )
 
 
 def are_too_many_entitled(noted: int, present: int, election: Election) -> bool:

@@ -17,6 +17,7 @@ from tally.ballots.by_hand.labels import title_of
 from tally.ballots.by_hand.other_present import (
     COUNT_HEADS,
     are_too_many_entitled,
+    misses_the_quorum,
     not_by_those_entitled,
     other_present,
     others_pass,
@@ -42,7 +43,7 @@ from tally.sheets.annotations import is_total
 from tally.sheets.grid import Grid
 
 _SAME = {"实发": "发出", "发放": "发出", "实收": "收回", "废": "无效"}
-_WORD = "(应到|实到|发出|实发|发放|收回|领回|实收|有效|无效|废)(?:的?选?票|代表|党员)?(?:[人张]?数量?)?"
+_WORD = "(应到|实到|发出|实发|发放|收回|领回|实收|有效|无效|废)(?:的?选?票|代表|党员|委员)?(?:[人张]?数量?)?"
 _LABEL = regex(rf"(?:其中:?|共|选票)?{_WORD}(?:\([张人名]\))?:?")
 _SENTENCE = regex(rf"(?<![分作]){_WORD}[:共为有]{{0,2}}(\d{{1,9}})[张人名](?!以[上下])")
 _FIGURE = regex(r"(\d{1,9})[张人名票]?")
@@ -108,6 +109,11 @@ def against_stated(grid: Grid, piles: Sequence[AnyPile], election: Election) -> 
         for sentence, remedy in islice(found, 1):
             yield warning("T857", grid.place(), sentence, remedy)
             return
+    entitled, present = (
+        {one.number for one in stated if one.label == label and one.text} for label in ("应到", "实到")
+    )
+    if len(entitled) == len(present) == 1 and (missed := misses_the_quorum(min(entitled), min(present), election)):
+        yield warning("T857", grid.place(), missed, say("对照签了字的清点人数报告单，核对 entitled 和 present"))
 
 
 def _is_title(grid: Grid) -> bool:

@@ -23,6 +23,7 @@ from tally.records.questions.fewer_ballots import (
     not_returned,
     short_of_people,
     short_on_trial,
+    too_few_for_a_quorum,
 )
 from tally.records.questions.like_piles import equal_stretches, like_piles
 from tally.records.questions.missed_keys import missed_keys, missed_tabs
@@ -65,7 +66,7 @@ def about_the_elected(canvass: Canvass, record: Mapping[str, Any], *, trial: boo
     )
     if trial:
         return [*problems, *short_on_trial(canvass), *nobodys, *other_order_on_trial(canvass)]
-    problems += (*nobodys, *voided_by_rulings(canvass, record))
+    problems += (*nobodys, *voided_by_rulings(canvass, record), *too_few_for_a_quorum(canvass))
     return [*problems, *short_of_people(canvass), *not_returned(canvass), *other_readings(canvass, record)]
 
 

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator
+from dataclasses import replace
 
 from tally.ballots.by_hand.void import MORE_THAN_ISSUED
 from tally.counting.canvass import Canvass, ContestResult, Pile
@@ -16,7 +17,8 @@ from tally.domain.problem import Problem, place, warning
 from tally.domain.remedies import LOOK_FOR_THE_MISSING
 from tally.folder.election import FILE
 from tally.records.questions.at_stake import concerned, decided_by, placed, votes_of
-from tally.rules.meeting import voted
+from tally.rules.meeting import election_quorum, voted
+from tally.rules.rulebook import rule_book
 
 _ONE_MORE_IN = 20
 
@@ -64,6 +66,19 @@ def short_of_people(canvass: Canvass) -> Iterator[Problem]:
             )
             remedy = say("对照清点人数报告单，核对 present；没有错的，写上发出的张数 issued")
             yield warning("T405", place(FILE, result.contest.id), found, remedy, "I5")
+
+
+def too_few_for_a_quorum(canvass: Canvass) -> Iterator[Problem]:
+    """Warn where the quorum holds by `present` and would not by the ballots (T405): `next` copies that number, and
+    people go home between two votes."""
+    election, book = canvass.election, rule_book(canvass.election)
+    most = max((max(one.collected, one.contest.issued or 0) for one in canvass.results), default=0)
+    by_ballots = replace(election, attendance=replace(election.attendance, present=most))
+    if most and election_quorum(book, election).holds and not (test := election_quorum(book, by_ballots)).holds:
+        figures = {"present": election.attendance.present, "count": most, "need": test.need}
+        found = say("实到写的是{present}名，选票却只有{count}张；来的要是只有这些人，不够法定人数{need}名", **figures)
+        remedy = say("宣布以前再清点一遍人数，照实改 present；确有人到会而没有投票的，不用改")
+        yield warning("T405", place(FILE, "attendance.present"), found, remedy, "Q1")
 
 
 def not_returned(canvass: Canvass) -> Iterator[Problem]:

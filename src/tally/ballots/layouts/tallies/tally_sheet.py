@@ -13,7 +13,7 @@ from itertools import chain, islice
 from tally.ballots.about_candidates import PERSONAL
 from tally.ballots.hand_spellings import in_figures
 from tally.ballots.heading_words import folded
-from tally.ballots.layouts.layout import WITHIN, Part, Setting, best_contest, keys_of, kind_of, named_contest
+from tally.ballots.layouts.layout import WITHIN, Part, Setting, best_contest, hits, keys_of, kind_of, named_contest
 from tally.ballots.layouts.tallies.tally_blocks import FIGURES, WRITE_INS, Block, blocks_of, figure_of, votes_column
 from tally.ballots.layouts.tallies.tally_cells import has_numbers
 from tally.ballots.layouts.tallies.team_names import is_sum, sums_up
@@ -25,6 +25,7 @@ from tally.ballots.other_team import teams_named
 from tally.ballots.suspicion import each
 from tally.domain.count import AnyPile, Count, Tallied
 from tally.domain.election import Contest
+from tally.domain.kinds import Kind
 from tally.domain.legend import read_mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, info, place, warning
@@ -60,6 +61,8 @@ def tally_sheet(grid: Grid, contests: Sequence[Contest], setting: Setting) -> li
         if is_sum(label) and not _filled(grid, block):
             continue
         people = [grid.text(row, block.columns["person"]) for row in range(block.row + 1, block.end)]
+        if together := _of_several_posts(grid, block, people, setting.contests or contests):
+            return together
         contest = _contest(grid, block, people, contests)
         if contest is None:
             return []
@@ -88,6 +91,22 @@ def tally_sheet(grid: Grid, contests: Sequence[Contest], setting: Setting) -> li
         Part(contest, "tally-sheet", tallied=tuple(piles), problems=(*dict.fromkeys(said), *lost, _unseen(grid)))
         for contest, piles, said in found.values()
     ]
+
+
+def _of_several_posts(grid: Grid, block: Block, people: Sequence[str], contests: Sequence[Contest]) -> list[Part]:
+    """Refuse one table for the posts of a plenary (T377): each is a ballot of its own, with its own valid ones."""
+    named = [
+        one
+        for one in contests
+        if one.kind is Kind.ZW and one.candidates and hits(people, keys_of(one)) == len(one.candidates)
+    ]
+    apart = len({who.key for one in named for who in one.candidates}) == sum(len(one.candidates) for one in named)
+    if len(named) < 2 or not apart:  # secretaries stand for the standing committee too
+        return []
+    found = say("{offices}的票数写在同一张表里", offices=tuple(one.office for one in named))
+    remedy = say("每种选票各用一张工作表，以所选职务为名，各写领回、有效、无效几张")
+    problem = error("T377", grid.place(block.row), found, remedy)
+    return [Part(one, "tally-sheet", problems=() if at else (problem,)) for at, one in enumerate(named)]
 
 
 def is_a_spare_page(grid: Grid) -> bool:

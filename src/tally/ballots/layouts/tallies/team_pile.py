@@ -27,7 +27,6 @@ from tally.ballots.unfollowed.routine_words import is_routine
 from tally.domain.ballot import VoidReason
 from tally.domain.count import CandidateCount, Count, Tallied
 from tally.domain.election import Contest
-from tally.domain.kinds import Kind
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, error, errors_among, info, warning
 from tally.domain.regex import regex
@@ -239,7 +238,5 @@ def _stranger(grid: Grid, row: int, column: int, text: str, contest: Contest) ->
         remedy = say("写上姓名；是另一个组的，连表头、姓名一起写全")
         return error("T377", grid.place(row, column), say("这一行有内容，却没有姓名"), remedy)
     remedy = say("改正姓名；另选他人写在“另选他人”一行的下面")
-    if contest.kind is Kind.ZW:  # a plenary's few names are easily put on one sheet
-        remedy = say("{first}；{then}", first=say("每种选票各用一张工作表，以所选职务为名"), then=remedy)
     found = say("“{name}”不是{office}的候选人", name=text[:20], office=contest.office)
     return error("T377", grid.place(row, column), found, remedy)

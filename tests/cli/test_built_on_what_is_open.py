@@ -139,7 +139,7 @@ def test_no_notice_while_rulings_are_open_in_the_vote_beside(cells: int, two_vot
     shuffled(two_votes / "revote", "党委委员", NAMES[4:6], 1)
     assert in_doubt(two_votes / "revote", 2, cells).status == (3 if cells else 0)
     run = shuffled(two_votes / "further", "纪委委员", OTHERS[1:], 2)
-    assert (run.status, "T661" in run.err, "T877" in run.err) == (0, bool(cells), False)
+    assert (run.status, "T661  ../revote/out/result.json" in run.err, "T877" in run.err) == (0, bool(cells), False)
     tally("report", "--format", "txt", cwd=two_votes / "further")
     papers = "".join(path.read_text(encoding="utf-8") for path in (two_votes / "further/out").glob("*.txt"))
     assert (NAMES[4] in papers) is not bool(cells)

@@ -48,7 +48,7 @@ def with_votes_beside(
             continue
         if open_ := [*undecided(beside)]:
             remedy = say("那一次的结果没有列入，公告还不能出：到那里裁定，重新计票，在那里出文书")
-            problems += (warning("T661", at, found, remedy, "b9") for at, found in open_)
+            problems += (warning("T661", source.path, found, remedy, "b9") for found in open_)
             continue
         inputs.append(source)
         ids = {body["id"] for body in previous.complete}

@@ -51,8 +51,8 @@ def succession_problems(
     with other candidates, T468 a name that several persons had, T661 rulings that are open there.
     """
     yield from _same_election(book, previous, mode, unit)
-    for where, found in undecided(previous):
-        yield error("T661", where, found, say("先到那里由监票人裁定，重新计票，再把新的核验码写到 [previous] 下"), "b9")
+    remedy = say("先到上一次投票的目录里由监票人裁定，重新计票，再把新的核验码写到这里的 [previous] 下")
+    yield from (error("T661", place("election.toml", "previous"), found, remedy, "b9") for found in undecided(previous))
     if stage is Stage.PLENARY and previous.stage is not Stage.PLENARY:
         for contest in (contest for contest in contests if contest.kind.electorate == "members"):
             found = say("{office}由大会选举，不由第一次全体会议选举", office=contest.office)
@@ -81,11 +81,11 @@ def succession_problems(
         yield from untold or _contest_problems(book, previous, earlier, stage, contest)
 
 
-def undecided(previous: Previous) -> Iterator[tuple[str, Message]]:
+def undecided(previous: Previous) -> Iterator[Message]:
     """Yield each contest of a record in which a ruling could still elect others: nothing can be built on it."""
     for vote in (vote for vote in previous.contests.values() if vote.undecided):
         found = say("存疑选票{ballots}张尚未裁定，可能改变当选结果", ballots=vote.undecided)
-        yield place(previous.record, vote.office), found
+        yield say("{office}：{found}", office=vote.office, found=found)
 
 
 def _same_election(book: RuleBook, previous: Previous, mode: str, unit: str) -> Iterator[Problem]:

@@ -14,7 +14,7 @@ from tally.domain.election import Attendance
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, error, place, warning
 from tally.rules.book import RuleBook
-from tally.rules.meeting import quorum
+from tally.rules.meeting import quorum, quorum_problem
 
 
 def against_their_units(
@@ -39,12 +39,7 @@ def _of_the_meeting(unit: Unit, book: RuleBook) -> Iterator[Message]:
     if unit.entitled and unit.present is not None:
         held = quorum(book, Attendance(unit.entitled, unit.present))
         if not held.holds:
-            values = {"present": unit.present, "need": held.need, "entitled": unit.entitled}
-            yield say(
-                "实到{present}名，未达到法定人数{need}名（应到{entitled}名）：{arithmetic}",
-                arithmetic=held.arithmetic,
-                **values,
-            )
+            yield quorum_problem(held).found
 
 
 def _of_the_votes(unit: Unit, own: Sequence[Delegate], book: RuleBook) -> Iterator[Message]:

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
-from itertools import product
 
 from tally.domain.election import Contest
 from tally.domain.kinds import Kind, Stage
@@ -17,7 +16,7 @@ from tally.domain.previous import Previous
 from tally.domain.problem import Problem, Severity, error, place, warning
 from tally.names.namesakes import told_apart
 from tally.names.normalise import normalise
-from tally.rules.succession import STATUSES
+from tally.rules.succession import STATUSES, untold_namesakes
 
 
 def members_before(previous: Previous, contest: Contest) -> Mapping[str, str] | None:
@@ -95,12 +94,9 @@ def _named_for_another_post(contest: Contest, contests: Sequence[Contest]) -> It
 
 def _which_namesake(previous: Previous, contest: Contest) -> Iterator[Problem]:
     """Warn of a name that two had at the congress, where the list does not say which of them stands."""
-    for vote, who in product(previous.contests.values(), contest.candidates):
-        if (key := vote.key_of(who)) in vote.namesakes:
-            names = tuple(sorted(one.key for one in vote.standing if one.key.startswith(f"{key}（")))
-            found = say("{name}在上一次有同名的，分不出是哪一位：{names}", name=who.name, names=names)
-            remedy = say("在 candidates.xlsx 的“区分”一列照上一次写明")
-            yield warning("T468", place("election.toml", contest.id, "candidates"), found, remedy, "w8")
+    kind = body_of(contest.office, contest.body)
+    for vote in (vote for vote in previous.contests.values() if kind in (None, vote.kind)):
+        yield from (replace(one, severity=Severity.WARNING) for one in untold_namesakes(vote, contest))
 
 
 def _more_deputies(previous: Previous, contest: Contest) -> Iterator[Problem]:

@@ -77,7 +77,7 @@ def succession_problems(
         if expected is not stage:
             yield _stage_problem(earlier, expected, stage)
             continue
-        untold = list(_untold(earlier, contest))
+        untold = list(untold_namesakes(earlier, contest))
         yield from untold or _contest_problems(book, previous, earlier, stage, contest)
 
 
@@ -257,7 +257,7 @@ def _after_preliminary(book: RuleBook, previous: Previous, earlier: EarlierVote,
             )
 
 
-def _untold(earlier: EarlierVote, contest: Contest) -> Iterator[Problem]:
+def untold_namesakes(earlier: EarlierVote, contest: Contest) -> Iterator[Problem]:
     """Yield T468 for a candidate whose name several persons had in the vote before, untold which of them it is."""
     keys = {*(standing.key for standing in earlier.standing), *earlier.members}
     for candidate in contest.candidates:

@@ -25,7 +25,7 @@ from tally.sheets.workbook import Workbook, open_workbook
 
 FOUND = "情况"  # the heading in the sheet 页 under which stands what was read
 _READ_AS, _EMPTY, _UNCLEAR = "读作 ", "－", "?"
-_AS_READ = regex(r"读作 ([^、○×√?－]{1,40}[○×√?－]、?)+")
+_AS_READ = regex(rf"{_READ_AS}([^、○×√?－]{{1,40}}[○×√?－]、?)+")
 _OF_THE_SCAN = (FILE, PAGE, OFFICE, NUMBER_HEADING, FOUND, SAME_STROKES, DIGEST)
 _SHEETS = 8  # that are looked at
 

@@ -237,6 +237,9 @@ def _stranger(grid: Grid, row: int, column: int, text: str, contest: Contest) ->
     if not text:
         remedy = say("写上姓名；是另一个组的，连表头、姓名一起写全")
         return error("T377", grid.place(row, column), say("这一行有内容，却没有姓名"), remedy)
-    remedy = say("改正姓名；另选他人写在“另选他人”一行的下面")
-    found = say("“{name}”不是{office}的候选人", name=text[:20], office=contest.office)
-    return error("T377", grid.place(row, column), found, remedy)
+    return error(
+        "T377",
+        grid.place(row, column),
+        say("“{name}”不是{office}的候选人", name=text[:20], office=contest.office),
+        say("改正姓名；另选他人写在“另选他人”一行的下面"),
+    )

@@ -91,6 +91,7 @@ def test_what_speaks_against_a_delegate(people: Rows, said: str, tmp_path: Path)
 def test_a_unit_with_more_people_than_seats(stage: str, status: int, tmp_path: Path) -> None:
     run = reported(tmp_path, people=(*PEOPLE[:4], (NAMES[3], "东村", 30), PEOPLE[5]), stage=stage)
     assert (run.status, "选出4名，多于名额3名" in run.err) == (status, bool(status))
+    assert (tmp_path / "out").exists() is not bool(status)
 
 
 def test_who_left_and_was_replaced_takes_no_seat(tmp_path: Path) -> None:

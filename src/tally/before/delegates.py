@@ -58,7 +58,8 @@ def delegates(path: Path) -> tuple[dict[str, Any], tuple[Problem, ...]]:
     """Read delegates.toml, its units and its register; return the record and remarks.
 
     Units whose margin fails (T772) are errors among the remarks: a check that ran and does not hold. Raises
-    `Problems` for what cannot be read, T773 seats that are not those allotted, T774 a delegate of an unknown unit.
+    `Problems` for what cannot be read, T773 seats that are not those allotted, T774 a delegate of an unknown unit,
+    T782 more delegates of a unit than its seats: the register would print them as elected.
     """
     settings = Settings(path, Delegates)
     data, file = settings.values, path.name
@@ -81,13 +82,14 @@ def delegates(path: Path) -> tuple[dict[str, Any], tuple[Problem, ...]]:
         )
     deputies = _deputies(settings)
     settings.problems += _whole_problems(units, people, data, file)
-    problems = refuse(settings.problems)
+    problems, book = refuse(settings.problems), load_rule_book(CONGRESS)
+    problems = (
+        refuse((*problems, *against_their_units(units, people, book, file))) if data["stage"] == "formal" else problems
+    )
     percent = data["nomination_percent"] if data["stage"] == "nomination" else 20
     lines = [_unit_line(unit, percent, people) for unit in units]
     structure = structure_of(people, data)
     remarks = [*problems, *_margin_problems(units, percent, file), *share_problems(structure, data, file)]
-    book = load_rule_book(CONGRESS)
-    remarks += against_their_units(units, people, book, file) if data["stage"] == "formal" else ()
     limits = book.delegates
     number = limits and delegate_number_problem(limits, data["allotted"], f"{file} › allotted")
     remarks += [number] if number else []

@@ -90,3 +90,20 @@ def test_a_sheet_of_names_without_numbers_beside_a_tally_sheet(tmp_path: Path) -
     sheet = [("收回", 20, "有效", 20, "无效", 0), ("候选人姓名", "赞成", "不赞成", "弃权"), *figures]
     a_workbook(tmp_path / "b.xlsx", {"Sheet1": [("赞成的候选人",), *zip(LISTS, strict=True)], "Sheet2": sheet})
     assert "T879  b.xlsx › Sheet1" in tally("count", "b.xlsx", "--seats", "3", cwd=tmp_path).err
+
+
+@pytest.mark.parametrize("gap", [0, 1, 3])
+@pytest.mark.parametrize("below", [False, True])
+def test_tally_sheets_abreast_whose_numbers_are_wider_than_they(gap: int, below: bool, tmp_path: Path) -> None:
+    an_election_folder(tmp_path, 3, OURS, "entitled = 50\npresent = 50")
+    teams = []
+    for drawn, valid, votes in ((30, 28, (27, 25, 20, 10)), (20, 19, (18, 15, 12, 9))):
+        numbers = ("收回", drawn, "有效", valid, "无效", drawn - valid)
+        table = [("候选人姓名", "赞成", "不赞成", "弃权", "", "")]
+        table += [(name, str(some), str(valid - some), "0", "", "") for name, some in zip(OURS, votes, strict=True)]
+        teams.append([*table, numbers] if below else [numbers, *table])
+    a_workbook(tmp_path / "b.xlsx", {"Sheet1": [(*a, *[""] * gap, *b) for a, b in zip(*teams, strict=True)]})
+    run = tally("count", "b.xlsx", "--json", cwd=tmp_path)
+    assert run.status == 0, run.out
+    contest = run.json["contests"][0]
+    assert ([who["approve"] for who in contest["candidates"]], contest["ballots"]["valid"]) == ([45, 40, 32, 19], 47)

@@ -47,6 +47,7 @@ class Block:
     team: str = ""
     lines: Mapping[str, Sequence[int]] = field(default_factory=dict)
     whole: tuple[int, int] | None = None  # `across` with its own columns before the people
+    room: tuple[int, int] | None = None  # up to the next team's table: a row of numbers may be wider than its table
 
     def in_strokes(self, grid: Grid) -> bool:
         """Tell whether the headings ask for strokes (画正字), as those of the form for counting by hand do."""
@@ -126,8 +127,11 @@ def _named(grid: Grid, blocks: Sequence[Block]) -> Iterator[Block]:
         spans = [_across(block.columns, [one.columns for one in blocks]) for block in blocks]
         begins = [_begin(grid, row, first, spans[0][0]) for first, _ in spans]
         teams = teams_abreast(grid, above, spans, begins)
-        placed = zip(blocks, spans, begins, strict=True)
-        blocks = [replace(block, across=span, whole=(begin, span[1])) for block, span, begin in placed]
+        ends = [*begins[1:], min(2 * begins[-1] - begins[-2], grid.columns)]
+        blocks = [
+            replace(block, across=span, whole=(begin, span[1]), room=(begin, max(span[1], end - 1)))
+            for block, span, begin, end in zip(blocks, spans, begins, ends, strict=True)
+        ]
     for block, team in zip(blocks, teams, strict=True):
         people = [line for line in range(row + 1, block.end) if not team and grid.text(line, block.columns["oppose"])]
         yield replace(block, team=team or team_beside(grid, row, people, block.whole or (0, grid.columns - 1)))

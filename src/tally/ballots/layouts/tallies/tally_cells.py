@@ -32,8 +32,10 @@ def labelled(grid: Grid, block: Block, kind: str) -> tuple[int, str] | Problem:
     """Return the number written in or beside its label, and where it stands."""
     # Over the first team's 序号 the whole hall's number may stand, so the columns of the figures are asked first.
     for first, last in (block.across or (0, grid.columns - 1), *filter(None, [block.whole])):
-        if own := [row for row in block.lines[kind] if _has_own(grid.row_texts(row)[first : last + 1], kind)]:
+        if own := _rows_saying(grid, block, kind, first, last):
             break
+    if block.room and (abreast := _all_in_a_row(grid, block, *block.room)):
+        (first, last), own = block.room, abreast
     for row in sorted(own or block.lines[kind], key=lambda row: _how_general(grid.row_texts(row), kind)):
         texts = grid.row_texts(row)
         for column, text in enumerate(texts[: last + 1]):
@@ -69,6 +71,18 @@ def labelled(grid: Grid, block: Block, kind: str) -> tuple[int, str] | Problem:
         found = say("分不清哪一个“{label}”张数是这一组的", label=label)
         remedy = say("每个组写明自己的领回、有效、无效，都写在候选人的上面，或都写在下面")
     return error("T372", grid.place(block.row), found, remedy, "I4")
+
+
+def _rows_saying(grid: Grid, block: Block, kind: str, first: int, last: int) -> list[int]:
+    return [row for row in block.lines[kind] if _has_own(grid.row_texts(row)[first : last + 1], kind)]
+
+
+def _all_in_a_row(grid: Grid, block: Block, first: int, last: int) -> list[int]:
+    """Return the rows that give a team's three numbers, beginning over its table and running out of it to the right."""
+    rows = set.intersection(*({*_rows_saying(grid, block, kind, first, last)} for kind in NUMBERS))
+    end = (block.across or (first, last))[1] + 1
+    lines = ((row, grid.row_texts(row)) for row in sorted(rows))
+    return [row for row, texts in lines if says_a_number(texts[first:end]) and any(texts[end : last + 1])]
 
 
 def more_void_below(grid: Grid, block: Block, void: int) -> Iterator[Problem]:

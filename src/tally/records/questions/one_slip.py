@@ -20,6 +20,7 @@ from tally.domain.remedies import (
     CHECK_THESE_BALLOTS,
 )
 from tally.records.questions.at_stake import SLIPS
+from tally.records.questions.echoes import without_echoes
 from tally.sheets.table import addressed
 
 _LEADING = ("T876", "T881", "T883", "T880")  # from what says most of a slip to what says least
@@ -53,7 +54,7 @@ def by_itself(canvass: Canvass, result: ContestResult) -> Canvass:
 
 def under_their_slips(canvass: Canvass, problems: Iterable[Problem]) -> list[Problem]:
     """Return the problems of a count with each contest's `traces` below the warning that tells most of its slip."""
-    said = [*problems]
+    said = without_echoes([*problems])
     for result in canvass.results:
         own = [one for one in said if _is_a_trace(one) and is_of(one, result)]
         leads = [one for one in own if one.code in _LEADING]

@@ -53,6 +53,9 @@ def with_write_ins(grid: Grid, row: int, questions: Sequence[Question]) -> tuple
         elif (name := person_in(text, ())) and holds_ticks(grid, row, column):
             problems.append(_ticked_in(grid, row, column, name))
             plain[column] = f"{office}{WRITE_IN}{boxes[office]}"
+        elif holds_ticks(grid, row, column):
+            problems.append(_ticked_for_nobody(grid, row, column))
+            codes[column, row + 1 :], plain[column] = 0, f"{office}{WRITE_IN}{boxes[office]}"
         elif not is_write_in(text.removeprefix(min(offices)).lstrip("-_—:： \n")):
             plain[column] = f"{office}{WRITE_IN}{boxes[office]}"
             if is_write_in(behind := grid.text(row, column + 1)) and behind.endswith(SIGN):
@@ -76,6 +79,12 @@ def _ticked_in(grid: Grid, row: int, column: int, name: str) -> Problem:
     remedy = say(
         "勾选了的格改填“{name}”，其余的清空；后面加一列“另选他人1符号”（第二个人写 2），在姓名旁填“赞成”", name=name
     )
+    return error("T331", grid.place(row, column), found, remedy)
+
+
+def _ticked_for_nobody(grid: Grid, row: int, column: int) -> Problem:
+    found = say("“{heading}”下面只有勾选，没有写另选的是谁", heading=grid.text(row, column).strip()[:30])
+    remedy = say("姓名另有一列的，删去这一列；没有的，勾选了的格改填姓名，不知道是谁的填“无法辨认”，其余的清空")
     return error("T331", grid.place(row, column), found, remedy)
 
 

@@ -1,0 +1,49 @@
+"""One cause that two checks meet is one message, and the one that names the way out."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from building import NAMES, TEN, a_folder, a_whole_folder, a_workbook, ballot_rows
+from running import tally
+
+HEAPS = [("票号", *NAMES, "张数", "整票无效", "备注"), (1, *"○○○×", 20, "", ""), (3, *"○○×○", 6, "有记号", "其中1张")]
+
+
+@pytest.mark.parametrize(("other", "warnings"), [("", 1), ("认定有效再议", 2)])
+def test_a_cell_that_has_its_own_warning_is_not_quoted_again(other: str, warnings: int, tmp_path: Path) -> None:
+    a_workbook(a_folder(tmp_path, present=40) / "b.xlsx", {"党委委员": [*HEAPS, (4, *"○○×○", 14, "", other)]})
+    said = tally("count", "b.xlsx", cwd=tmp_path).err
+    assert (said.count("注意 T885"), "这一行的6张却都按无效票计" in said, other in said) == (warnings, True, True)
+    assert "计票时没有照它改" in tally("count", "b.xlsx", "--verbose", cwd=tmp_path).err
+
+
+@pytest.mark.parametrize("typed", ["1", "TRUE"])
+def test_no_strokes_are_asked_for_what_is_no_name(typed: str, tmp_path: Path) -> None:
+    said = tally("count", a_whole_folder(tmp_path, [*TEN[:9], [*"×○○×", typed, "○"]]) / "ballots.xlsx").err
+    assert ("T269" in said, "T267" in said) == (True, False)
+
+
+@pytest.mark.parametrize(("note", "codes"), [("应到20名，实到15名", ["T857"]), ("", ["T405"])])
+def test_a_quorum_that_sheet_and_ballots_both_miss(note: str, codes: list[str], tmp_path: Path) -> None:
+    a_folder(tmp_path, present=20, contest="issued = 15")
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": [(note,), *ballot_rows(["○○○×"] * 15)]})
+    warnings = tally("count", "b.xlsx", cwd=tmp_path).err.split("注意 ")
+    assert [one[:4] for one in warnings if "不够法定人数" in one] == codes
+
+
+def a_form(folder: Path, *answers: object) -> None:
+    rows = [("序号", "提交答卷时间", *(f"1、党委委员({name})" for name in (*NAMES, "另选他人")))]
+    for at, ballot in enumerate([*TEN[:9], "×○○×"]):
+        ticks = (int(sign == "○") for sign in ballot)
+        rows.append((at + 1, f"2026/11/20 10:{10 + at}:00", *ticks, answers[at == 9]))  # type: ignore[arg-type]
+    a_workbook(folder / "b.xlsx", {"Sheet1": rows})
+
+
+@pytest.mark.parametrize("answers", [(0, 1), ("FALSE", "TRUE"), ("", "√")])
+def test_a_tick_for_somebody_else_is_no_name(answers: tuple[object, object], tmp_path: Path) -> None:
+    a_form(a_folder(tmp_path), *answers)
+    run = tally("count", "b.xlsx", cwd=tmp_path)
+    assert (run.status, run.err.count("错误 T"), "只有勾选，没有写另选的是谁" in run.err) == (1, 1, True), run.err

@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 import signal
 import subprocess
+import sys
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
@@ -139,3 +140,19 @@ def test_only_the_votes_that_go_by_a_corrected_committee_are_put_aside(
         path.parent.relative_to(desk.folder / "next").as_posix() for path in desk.folder.glob("next/**/*.toml")
     )
     assert votes == ["plenary-discipline", "replaced/plenary-discipline-1", "revote"]
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="other systems have no second address of their own")
+@pytest.mark.parametrize(("options", "host"), [(("--lan", "127.0.0.2"), "127.0.0.2"), ((), "localhost")])
+def test_the_next_vote_is_at_the_same_address(
+    options: tuple[str, ...], host: str, page: Any, start: Callable[..., Started], tmp_path: Path
+) -> None:
+    started = start(a_desk(tmp_path, *["○○○○○○○××"] * 4, *["○○○○○○×○×"] * 4, *["×○○○○○○○×"] * 2).folder, *options)
+    page.goto(started.addresses["count"].replace("127.0.0.1", host))
+    page.get_by_role("button", name="计票").click()
+    page.get_by_role("link", name="准备下一次投票").click()
+    page.get_by_role("button", name="准备").click()
+    page.get_by_role("button", name="再次投票").click()
+    page.get_by_role("heading", name="填发出和收回的张数").wait_for()
+    assert page.url.startswith(f"http://{host}:")
+    started.stop(signal.SIGTERM)

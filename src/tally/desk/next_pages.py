@@ -10,7 +10,9 @@ from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
+from urllib.parse import urlsplit
 
+from tally.desk.access import HOME
 from tally.desk.announcement import last_record
 from tally.desk.answers import Answers, go_to, with_answers
 from tally.desk.outdated import count_again
@@ -118,27 +120,20 @@ class NextPages:
             running.communicate()
 
     def open(self, request: Request, answers: Answers) -> Response:
-        """Start a desk for one of them, once, and go there; it ends with this one."""
+        """Start a desk for one of them, once, and go there; it admits the same computers and ends with this one."""
         folder = next((one for one in prepared(self.desk.folder) if one.name == answers.get("folder")), None)
         if folder is None:
             raise Problems([error("T843", FOLDER, say("没有这一页"), say("回到“今天”"))])
         running, address = self._open.get(folder.name, (None, ""))
         if running is None or running.poll() is not None:
-            line = [
-                sys.executable,
-                "-m",
-                "tally",
-                "desk",
-                "--election",
-                str(folder),
-                "--json",
-                "--lang",
-                self.pages.lang,
-            ]
+            line = [sys.executable, "-m", "tally", "desk", "--election", str(folder), "--json"]
+            here = urlsplit(self.pages.keys.origins[0]).hostname or HOME
+            line += ["--lang", self.pages.lang, *(() if here == HOME else ("--lan", here))]
             found = {**os.environ, "PYTHONPATH": str(PROGRAM)}
             running = subprocess.Popen(line, stdout=subprocess.PIPE, env=found)
             self.pages.at_end.append(running.terminate)
             assert running.stdout is not None
             address = json.loads(running.stdout.readline())["desk"]
             self._open[folder.name] = running, address
-        return go_to(address)
+        # A browser that is sent on to another name of this machine withholds the cookie with the key.
+        return go_to(address.replace(f"//{HOME}:", f"//{request.url.hostname}:", 1))

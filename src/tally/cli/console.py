@@ -21,6 +21,7 @@ from tally.cli.extent import extent
 from tally.cli.language import LANGUAGES
 from tally.cli.long_lists import first_of_each_folder, in_all, with_few_files
 from tally.cli.usage import MisuseError
+from tally.domain.as_told import as_told
 from tally.domain.failure import failure_problem
 from tally.domain.message import Message, Translate, say
 from tally.domain.problem import (
@@ -36,7 +37,6 @@ from tally.domain.problem import (
     place,
     shared_place,
 )
-from tally.domain.upset_totals import totals_under_their_slips
 
 
 def _of_the_line(context: typer.Context, value: str) -> str:
@@ -117,7 +117,7 @@ class Console:
             Severity.INFO: self.verbose or (remarks and not self.quiet),
         }
         said = [one for one in (problems if self.verbose else leading(problems)) if shown[one.severity]]
-        for cause in causes(said if self.verbose else totals_under_their_slips(said)):
+        for cause in causes(said) if self.verbose else as_told(said):
             files = remarks and len({problem.place.partition(" › ")[0] for problem in cause.listed}) > 1
             sys.stderr.write(self._lines(cause, files=files))
 

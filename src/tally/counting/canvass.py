@@ -10,7 +10,7 @@ from tally.counting.decide import could_change, decide, void
 from tally.counting.entered import Entered
 from tally.counting.identities import identity_problems
 from tally.counting.kernel import count
-from tally.counting.missing import further_numbers, lacking_alike, number_problem, said_above
+from tally.counting.missing import a_digit_lost, further_numbers, lacking_alike, number_problem, said_above
 from tally.counting.outcome_problems import outcome_problems
 from tally.counting.patterns import Beside
 from tally.counting.seemingly_missing import skipped_numbers
@@ -177,7 +177,7 @@ def canvass_counts(
         result, found = _contest_result(election, book, contest, counted, unused, others | empty)
         problems += found
         results.append(result)
-    said = refuse(said_above(lacking_alike(problems)))
+    said = refuse(a_digit_lost(said_above(lacking_alike(problems))))
     return Canvass(election, book, election_quorum(book, election), tuple(results), said, unused)
 
 

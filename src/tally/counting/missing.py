@@ -141,6 +141,18 @@ def said_above(problems: Sequence[Problem]) -> list[Problem]:
     ]
 
 
+def a_digit_lost(problems: Sequence[Problem]) -> list[Problem]:
+    """Send nobody home (T404) whose ballots are refused for being many times the number present (T507). With fewer,
+    a pile typed twice may hide a quorum that is missed indeed."""
+    entered = max((int(str(one.found.values["entered"])) for one in problems if one.code == "T507"), default=0)
+    return [
+        replace(one, follows=True)
+        if one.code == "T404" and 5 * int(str(one.found.values.get("present", entered))) < entered
+        else one
+        for one in problems
+    ]
+
+
 def _in_no_spelling(lacking: Iterable[str], names: Iterable[str]) -> list[str]:
     """Return those that lack unless they are there with another kind of numeral: 第2组 for 二组."""
 

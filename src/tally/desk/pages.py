@@ -13,10 +13,10 @@ from starlette.responses import HTMLResponse, JSONResponse
 from tally.desk.access import Keys
 from tally.desk.settings_form import NUMBER
 from tally.documents.templates import environment
+from tally.domain.as_told import as_told
 from tally.domain.failure import failure_problem
 from tally.domain.message import Message, Translate
-from tally.domain.problem import FEW, Problem, Problems, Severity, causes, leading
-from tally.domain.upset_totals import totals_under_their_slips
+from tally.domain.problem import FEW, Problem, Problems, Severity, leading
 
 if TYPE_CHECKING:
     from markupsafe import Markup
@@ -81,7 +81,7 @@ class Pages:
     def problems(self, problems: Iterable[Problem]) -> list[dict[str, Any]]:
         """Return problems as the commands say them. A cause with many places is said once, with the `others`."""
         said: list[dict[str, Any]] = []
-        for cause in causes(totals_under_their_slips(leading(problems))):
+        for cause in as_told(leading(problems)):
             first, *others = (dict[str, Any](problem.as_json(self.translate)) for problem in cause.problems)
             if cause.traces:
                 first["traces"] = [line.render(self.translate) for line in cause.traces]

@@ -10,7 +10,8 @@ from tally.domain.election import Contest, Election
 from tally.domain.kinds import Stage
 from tally.domain.message import say
 from tally.domain.previous import Previous
-from tally.domain.problem import Problem, Problems, place, refuse, warning
+from tally.domain.problem import Problem, Problems, Severity, place, refuse, warning
+from tally.domain.regex import regex
 from tally.folder.congress_before import congress_before, is_of_posts
 from tally.folder.contests import read_contests
 from tally.folder.election_settings import (
@@ -35,6 +36,7 @@ from tally.rules.succession import succession_problems
 from tally.settings.keys import build
 
 FILE = "election.toml"
+_FOR_PAPERS = regex(r"(officers|unit_facts)\.(?!reference_date)")  # on that day the roster is measured
 
 
 def read_election(path: Path, *, before_the_vote: bool = False) -> Election:
@@ -46,6 +48,7 @@ def read_election(path: Path, *, before_the_vote: bool = False) -> Election:
     looked at all the same.
     """
     file = SettingsFile(path, ElectionFile, "election")
+    file.problems[:] = map(_as_far_as_ballots_go, file.problems)
     data = file.values
     book = _rule_book(file)
     if before_the_vote and "attendance" in data:
@@ -92,6 +95,15 @@ def read_election(path: Path, *, before_the_vote: bool = False) -> Election:
         team=lists.team,
         deputies=lists.deputies,
     )
+
+
+def _as_far_as_ballots_go(problem: Problem) -> Problem:
+    """Make a warning of a value that cannot be read and that no ballot depends on: it is taken for not written."""
+    key = problem.place.partition(" › ")[2]
+    if problem.code not in ("T105", "T106", "T107") or not _FOR_PAPERS.match(key):
+        return problem
+    found = say("{found}；计票用不到它，当作没有写", found=problem.found)
+    return replace(problem, severity=Severity.WARNING, found=found)
 
 
 def _lists(file: SettingsFile, book: RuleBook | None, contests: tuple[Contest, ...]) -> RosterFile:

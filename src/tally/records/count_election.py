@@ -49,7 +49,9 @@ def count_election(
     if errors_among(problems):
         lacking = any(one.code in ("T333", "T376") for one in problems)  # whom the list may have wrongly
         of_the_list = (one for one in election.remarks if lacking and one.code in DOUBTS)
-        refuse_errors(problems, before=(*preconditions(election), *of_the_list))
+        headless = any(one.code == "T330" for one in problems)  # the list may be the other committee's
+        anothers = (one for one in election.remarks if headless and not lacking and one.code == "T281")
+        refuse_errors(problems, before=(*preconditions(election), *of_the_list, *anothers))
     try:
         result = canvass_counts(
             election, entered.counted.counts, [*election.remarks, *problems], entered.counted.unused

@@ -27,6 +27,8 @@ _DIGITS = str.maketrans("〇零○Oo一二三四五六七八九", "0000012345678
 _PART_OF_A_DATE = regex(r"(?!\d{3}-|[3-9]\d-\d+$)\d{1,4}(?:[-年月]\d{1,2})+[日号]?(?:[T ][\d:]*)?")
 _COUNTED = regex(r"(\d{1,3}(?:,\d{3})+|\d+)\s*(?:[名人位个张票席岁年]|人次)?\.?")
 _COUNTED_IN_WORDS = regex(r"([一二两三四五六七八九十]+)\s*[名人位个张票席岁年]")
+_A_WORKBOOK = regex(r"(?i)[.。](xls[xmb]?|et|ods)$")
+_WORDS = regex(r"[^\W\d一二两三四五六七八九十〇]{2}")  # as no number and no date begins
 _FLAGS = {"true": "true", "是": "true", "真": "true", "false": "false", "否": "false", "假": "false"}
 
 
@@ -90,9 +92,17 @@ class Value:
             return self._quoted(DOUBLE if sign in DOUBLE else SINGLE, alone=not closing)
         stop = f"{REMARK}\n{closing}{COMMAS if closing else ''}"
         start = self.at
-        while self.at < len(self.text) and self.text[self.at] not in stop:
+        while self.at < len(self.text) and (self.text[self.at] not in stop or self._goes_on(start)):
             self.at += 1
         return _bare(self.text[start : self.at])
+
+    def _goes_on(self, start: int) -> bool:
+        """Whether the next sign is a # within the text from `start` on, and begins no remark: 名单.xlsx#党委, 3#楼."""
+        before, after = self.text[start : self.at], self.text[self.at + 1 : self.at + 2].strip()
+        if self.text[self.at] not in REMARK or not after or before != before.rstrip():
+            return False
+        numbered = before[-1:].isdecimal() or after.isdecimal()
+        return _A_WORKBOOK.search(before) is not None or (numbered and _WORDS.match(before) is not None)
 
     def _items(self, closing: str) -> list[str]:
         items = []

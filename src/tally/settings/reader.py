@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import datetime
 import json
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Container, Iterable, Mapping, Sequence
 from dataclasses import replace
 from difflib import get_close_matches
 from enum import Enum
@@ -100,7 +100,7 @@ class Reader:
         for typed, written in data.items():
             name = typed if typed in keys else the_one_like(typed, [key for key in keys if key not in data])
             if name is None:
-                proposed = self._unknown(typed, keys, join(path, typed))
+                proposed = self._unknown(typed, keys, join(path, typed), data)
                 self._meant |= {join(path, key) for key in proposed if key not in data}
                 continue
             if name != typed:
@@ -133,8 +133,9 @@ class Reader:
         table.whole = _are_whole(table.values())
         return table
 
-    def _unknown(self, name: str, known: Iterable[Any], path: str) -> list[str]:
-        """Note a key that is none (T103); return the one that is proposed for it, if any."""
+    def _unknown(self, name: str, known: Iterable[Any], path: str, written: Container[str] = ()) -> list[str]:
+        """Note a key that is none (T103); return the one that is proposed for it, if any. One that is `written` beside
+        it would then stand twice."""
         if where := self._proper_place(name):  # a line added at the end falls into the last section
             self.add("T103", path, say("“{key}”不能写在这里", key=name), where)
             return []
@@ -142,6 +143,8 @@ class Reader:
         near = get_close_matches(name, names, n=1) or _meaning(name, known)
         usable = say("删去这一行；可用的有：{keys}", keys=names)
         remedy = say("是不是想写“{near}”？", near=near[0]) if near else usable
+        if near and near[0] in written:
+            remedy = say("{remedy}。“{near}”已经写着，要改就改那一行", remedy=usable, near=near[0])
         self.add("T103", path, say("不认识“{key}”", key=name), remedy)
         return near
 

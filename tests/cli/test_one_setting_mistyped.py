@@ -1,0 +1,79 @@
+"""One line of election.toml mistyped: one message that names it, and no stop where no ballot depends on it."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from building import NAMES, TEN, a_folder, a_whole_folder, a_workbook, ballot_rows, edit_settings
+from running import Run, tally
+from tally.settings.mistyped import mended
+
+
+def count(folder: Path, *options: str) -> Run:
+    return tally("count", "ballots.xlsx", *options, cwd=folder)
+
+
+def test_seats_that_a_sheet_contradicts(tmp_path: Path) -> None:
+    a_folder(tmp_path, seats=2, present=30)
+    a_workbook(tmp_path / "ballots.xlsx", {"党委委员": [("应选3名",), *ballot_rows(TEN * 3)]})
+    said = count(tmp_path).err
+    assert ("写 seats = 3" in said, "\n注意 T856" in said, "也请注意 T856" in said) == (True, False, True)
+    assert "\n注意 T856" in count(tmp_path, "--verbose").err
+
+
+@pytest.mark.parametrize(("present", "sent_home"), [(3, False), (15, True)])
+def test_a_digit_lost_sends_nobody_home(present: int, sent_home: bool, tmp_path: Path) -> None:
+    run = count(a_whole_folder(tmp_path, ["○○○×"] * 30, present=present, entitled=31))
+    assert (run.status, "错误 T507" in run.err, "择日开会" in run.err) == (1, True, sent_home)
+
+
+@pytest.mark.parametrize(
+    ("lines", "status"),
+    [
+        ("[unit_facts]\nmembers = 约1200", 0),
+        ("[officers]\nscrutineers = 张三 李四", 0),
+        ("[officers]\nwithdrawn = 5", 1),
+        ("[unit_facts]\nreference_date = 年底", 1),
+    ],
+)
+def test_a_value_that_no_ballot_depends_on(lines: str, status: int, tmp_path: Path) -> None:
+    run = count(a_whole_folder(tmp_path, extra=lines))
+    assert (run.status, "计票用不到它，当作没有写" in run.err) == (status, status == 0)
+    assert status or tally("verify", cwd=tmp_path).status == 0
+
+
+def test_no_key_is_proposed_that_would_stand_twice(tmp_path: Path) -> None:
+    edit_settings(a_whole_folder(tmp_path), ("present = 10", "present = 10\nabsent = 0"))
+    said = count(tmp_path).err
+    assert ("是不是想写" in said, "leave" in said) == (False, True)
+
+
+@pytest.mark.parametrize(
+    ("typed", "meant"),
+    [
+        ("名单.xlsx#党委委员  # 改", '"名单.xlsx#党委委员"'),
+        ("名单.xlsx #党委委员", '"名单.xlsx"'),
+        ("镇政府3#楼", '"镇政府3#楼"'),
+        ("镇政府三楼#2会议室", '"镇政府三楼#2会议室"'),
+        ("样板镇大会#改：全称", '"样板镇大会"'),
+        ("７#应选名额", "7"),
+        ("十二名#2个空缺", "12"),
+    ],
+)
+def test_a_hash_within_a_text_without_quotes(typed: str, meant: str) -> None:
+    assert mended(f"key = {typed}")[0].strip() == f"key = {meant}"
+
+
+def test_the_other_committee_s_list_is_named_before_the_ballots_are_blamed(tmp_path: Path) -> None:
+    second = '[[contest]]\nid = "discipline"\noffice = "纪委委员"\nseats = 2\ncandidates = "candidates.xlsx#党委委员"'
+    ours, theirs = NAMES, ("戊五", "己六", "庚七")
+    a_folder(tmp_path, extra=second)
+    a_workbook(
+        tmp_path / "candidates.xlsx", {"党委委员": [("姓名",), *zip(ours)], "纪委委员": [("姓名",), *zip(theirs)]}
+    )
+    sheets = {"党委委员": ballot_rows(TEN), "纪委委员": ballot_rows(["○○×"] * 10, ("票号", *theirs))}
+    a_workbook(tmp_path / "ballots.xlsx", sheets)
+    run = count(tmp_path)
+    assert (run.status, "election.toml 里 candidates 的 # 后面" in run.err) == (1, True)

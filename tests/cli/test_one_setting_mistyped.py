@@ -77,3 +77,31 @@ def test_the_other_committee_s_list_is_named_before_the_ballots_are_blamed(tmp_p
     a_workbook(tmp_path / "ballots.xlsx", sheets)
     run = count(tmp_path)
     assert (run.status, "election.toml 里 candidates 的 # 后面" in run.err) == (1, True)
+
+
+def test_a_stage_in_chinese(tmp_path: Path) -> None:
+    edit_settings(a_whole_folder(tmp_path), ("schema = 1", 'schema = 1\nstage = "正式选举"'))
+    run = count(tmp_path)
+    assert (run.status, "正式选举 按 formal 读" in run.err) == (0, True)
+
+
+PLAN = """title = "样板镇换届工作日程"
+unit = "样板镇"
+today = 2026-10-09
+kind = "镇"
+order = "talk-first"
+[[step]]
+id = "appointment_notice"
+date = 2026-12-28
+[calendar]
+worked = 2026-10-10
+"""
+
+
+@pytest.mark.parametrize(
+    ("years", "error"), [("2026年", "没有2027年放假"), ("今年", "calendar.years"), ("[2026, 2027]", "")]
+)
+def test_a_calendar_of_one_year_and_one_day(years: str, error: str, tmp_path: Path) -> None:
+    (tmp_path / "plan.toml").write_text(f"{PLAN}years = {years}\n", encoding="utf-8")
+    said = tally("plan", "plan.toml", cwd=tmp_path).err
+    assert (said.count("错误 T"), error in said) == (bool(error), True), said

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from datetime import date, timedelta
-from itertools import combinations
+from itertools import combinations, count
 from pathlib import Path
 from typing import Any
 
@@ -47,7 +48,7 @@ def plan(path: Path) -> tuple[dict[str, Any], tuple[Problem, ...]]:
     remarks += [problem for step in read.steps for problem in _limit_problems(step, limits[step.id], file)]
     for step in read.steps:
         if step.id in notices:
-            remarks += _notice_problems(step, notices[step.id], file)
+            remarks += _notice_problems(step, notices[step.id], read.workdays.years if read.workdays else (), file)
     remarks += _order_problems(read, file) + _late_use(read, file)
     record = {
         "schema": 1,
@@ -159,17 +160,18 @@ def _limit_problems(step: Step, due: date | None, file: str) -> list[Problem]:
     return [warning("T707", where, found, say("核对日期和期限"))]
 
 
-def _notice_problems(step: Step, earliest: date | None, file: str) -> list[Problem]:
+def _notice_problems(step: Step, earliest: date | None, years: Collection[int], file: str) -> list[Problem]:
     where = place(file, step.id)
     rule = STEPS[step.id].rule
     if step.date is None:
         return []
     if earliest is None:
+        lacking = next(year for year in count((day_of(step.date) + timedelta(days=1)).year) if year not in years)
         return [
             error(
                 "T792",
                 where,
-                say("公示要满5个工作日，没有{year}年放假和调休的日子，不能推算", year=day_of(step.date).year),
+                say("公示要满5个工作日，没有{year}年放假和调休的日子，不能推算", year=lacking),
                 say("在 [calendar] 填 holidays、worked 和 years"),
                 rule,
             )

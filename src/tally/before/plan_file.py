@@ -72,7 +72,7 @@ def read_plan(path: Path) -> tuple[Plan, Settings]:
             _check(step, nth("step", number, values), settings.values.get("kind", ""), steps, settings)
             steps.append(step)
     calendar = settings.values.get("calendar")
-    if calendar is not None and not calendar.get("years"):
+    if calendar is not None and (calendar.lacks("years") or calendar.get("years") == ()):
         found = say("没有写明放假和调休的日子是哪几年的")
         settings.add("T709", "calendar.years", found, say("照国务院办公厅的通知填全，并写 years = [2026]"))
     refuse(settings.problems)

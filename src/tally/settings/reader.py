@@ -32,7 +32,19 @@ from tally.settings.value_types import (
 )
 
 MOST = 2_000_000_000
-_ANSWERS = {"赞成": "approve", "弃权": "abstain"}  # 无效 may be said of a name or of its whole ballot
+_IN_CHINESE = {
+    "赞成": "approve",
+    "弃权": "abstain",  # 无效 may be said of a name or of its whole ballot
+    "正式选举": "formal",
+    "预选": "preliminary",
+    "再次投票": "revote",
+    "另行选举": "further",
+    "第一次全体会议": "plenary",
+    "乡镇": "town",
+    "乡": "town",
+    "镇": "town",
+    "街道": "street",
+}
 _WRONG = object()
 _NOBODY = regex(r"(?is).?|\W*|暂?[无没].*|待定|no(ne)?|.*\s.*")  # or not for certain one person
 _BETWEEN_NAMES = regex("[、，,;；](?![^（(]*[）)])|”\\s*“")
@@ -194,6 +206,9 @@ class Reader:
         if isinstance(written, dict) and get_origin(key.type) is tuple and is_table(get_args(key.type)[0]):
             self.read_as(path, f"[{path}]", f"[[{path}]]")
             return [written]
+        if get_origin(key.type) is tuple and get_args(key.type)[0] is type(written) and type(written) is not str:
+            self.read_as(path, as_shown(written), f"[{as_shown(written)}]")
+            return [written]
         if key.type is int and isinstance(written, str) and (number := number_in_words(written)):
             self.read_as(path, written, str(number))
             return number
@@ -213,7 +228,7 @@ class Reader:
 
     def as_known(self, path: str, written: Any, known: Sequence[Any]) -> Any:
         """Return a known word where only width, capitals, dashes or language differ, and say so; else what stands."""
-        word = _ANSWERS.get(written.strip().removeprefix("算"), written) if isinstance(written, str) else written
+        word = _IN_CHINESE.get(written.strip().removeprefix("算"), written) if isinstance(written, str) else written
         alike = None if written in known else the_one_like(word, known)
         if alike is None:
             return written

@@ -14,9 +14,10 @@ from tally.names.normalise import name_key
 from tally.sheets.grid import Grid
 
 SIGNS_IN = "签到|到会|出席|签名|签字|参会|考勤|出勤|点名|领票"
-_SIGNS_IN = regex(f"(是否)?({SIGNS_IN})(人?签[名字])?(情况|状态|时间)?|到")
+A_COLUMN = f"(是否|本人|代表)?已?({SIGNS_IN})|(是否已?|已)(投票|发票|领取)"  # how its heading begins
+_SIGNS_IN = regex(f"({A_COLUMN})(人?签[名字])?(情况|状态|时间)?|到")
 _OF_A_SITTING = regex(r".*([上下]午|\d[日号]|[\d一二三]天|大会|会议|选举)\W?|\d{4}-\d\d-\d\d.*|\d{1,2}[./]\d{1,2}")
-_CAME = regex(r"[√✓✔○是1]|已?(签到?|到会?)|出席|[-/\d]{1,12}:\d\d(:\d\d)?")
+_CAME = regex(r"[√✓✔○是1]|已?(签到?|到会?)|已[领投发][取票放]?|出席|[-/\d]{1,12}:\d\d(:\d\d)?")
 _ABSENT = regex("(因[病事公])?([请病事]假|缺席)|未到会?|[×否]")
 ANOTHER_SITTING = regex("预备会|[开闭]幕|培训|报到|讨论|座谈|演练|彩排|主席团|[上下]午|第.天|第.次(全体)?会议")
 _NO_ELECTOR = regex(r"列席|特邀|旁听|无选举权|预备党员")

@@ -51,6 +51,7 @@ _OFFICE = regex("党委|纪委|副?书记")
 _PART = regex(rf"[\d一二三四五六七八九十甲乙丙丁本该]号?(计票|小|代表)?[组团页摞]|箱|{A_PLACE}")
 _EARLIER = regex("预选|推荐|测评|上[届次]|第.轮|第.次投票|[示范样]例|模板")
 _LATER = regex("再次投票|重新投票|另行选举|补选")
+_TEAMS = 6  # of which a trial may have been given one alone
 _LABELS, _LINES, _LONGEST = 40, 64, 200
 
 
@@ -162,6 +163,8 @@ def _of_the_whole(
     def is_meant(one: Stated, own: int) -> bool:
         """A smaller figure may be a team's. A greater number of ballots is none, unless it is of two contests."""
         more = one.label in ("收回", "发出") and own < one.number < 2 * own
+        if one.label == "实到" and not election.previous and "+" not in one.text:  # a sum may be of two sittings
+            more = own < one.number < (2 if election.title else _TEAMS) * own
         return more or 4 * abs(one.number - own) <= own
 
     def doubted(label: str, fits: Sequence[tuple[int, int]]) -> list[Stated]:

@@ -26,7 +26,7 @@ from tally.ballots.by_hand.results import (
     is_read,
     teams_among,
 )
-from tally.ballots.by_hand.signed_in import SIGNS_IN
+from tally.ballots.by_hand.signed_in import A_COLUMN, SIGNS_IN
 from tally.ballots.heading_words import COVER
 from tally.ballots.notes.own_words import most_ballots
 from tally.ballots.notes.stray_names import stray_names
@@ -45,7 +45,7 @@ _ADDED = regex(r"^[-+\d正止下丅丁一]*$|[票加减补计]|调整|赞成|同
 _STRETCH = regex(r"(?<![-\d.年月])(票号:?)?(\d{1,4})号?[-—–~至到]+第?(\d{1,4})(?(1)|[号张])")
 _TEAMS, _SLIP, _TELLING = 8, 2, 4  # at most so many teams, votes off; at least so many candidates
 _STATES = regex(
-    rf"(?m)(?<!整票)(?<!部分)([应实]到|实[发收]|发[出放]|[收领]回|[有无]效|废票)|签到|^(是否)?({SIGNS_IN}|到$)"
+    rf"(?m)(?<!整票)(?<!部分)([应实]到|实[发收]|发[出放]|[收领]回|[有无]效|废票)|签到|^({A_COLUMN}|(是否)?到$)"
 )
 _MOST_WORDS = 5_000  # distinct texts of a sheet that people look through themselves
 

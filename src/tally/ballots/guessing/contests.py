@@ -9,6 +9,7 @@ from itertools import combinations
 
 import numpy as np
 
+from tally.ballots.by_hand.signed_in import signed_in
 from tally.ballots.exports.headed_columns import contest_groups, heading_row
 from tally.ballots.exports.orders import find_orders
 from tally.ballots.exports.profiled import recognised
@@ -51,6 +52,7 @@ from tally.names.titles import ends_as_post_or_unit, is_a_name, is_likely_name
 from tally.sheets.grid import Grid
 
 _TITLES = 5  # rows
+_OF_A_LIST = 8  # columns; people who are ticked off as having come are no candidates with one ballot
 
 
 def guess_contests(grid: Grid) -> tuple[Contest, ...]:
@@ -59,7 +61,7 @@ def guess_contests(grid: Grid) -> tuple[Contest, ...]:
     Raises `Problems` (T310) where there are more headings than any ballot has names, T330 where they hold posts or
     stand below the ballots.
     """
-    if not grid.rows or not grid.columns:
+    if not grid.rows or not grid.columns or (grid.columns <= _OF_A_LIST and any(signed_in(grid))):
         return ()
     grid = _without_own_columns(in_usual_words(grid))
     profile = recognised(grid)

@@ -9,7 +9,7 @@ from itertools import chain, islice, pairwise
 
 import numpy as np
 
-from tally.ballots.answers.moments import PAUSE, HandedIn, is_the_day, moment_in, sitting
+from tally.ballots.answers.moments import PAUSE, HandedIn, is_the_day, moment_in, sitting, time_in
 from tally.ballots.answers.senders import (
     COUNTING,
     ONCE,
@@ -33,6 +33,7 @@ from tally.sheets.grid import Grid
 _NAMED = 6  # rows
 _PASTED = 3  # times that follow each other a second time
 _VOTED_AT = "投票时间"  # a cover has that too, so it tells of no export
+_TYPED_AT = ("录入时间", "扫描时间")
 _DAY = regex(r"(?:(20\d\d)[-/.年]|(?=\d\d?月))(\d\d?)[-/.月](\d\d?)(?!\d)")
 _TRIED = regex("(?i)(问卷|表单)?(预览|测试|试填|preview|test)(答卷|数据|提交|用户|账号|员)?[\\W_]*\\d*")
 _STRUCK_OFF = regex(
@@ -86,10 +87,10 @@ def _entered_at_once(grid: Grid) -> Iterator[Problem]:
 def _entered_early(grid: Grid) -> Iterator[Problem]:
     """Warn of a few rows that were typed on the same day, long before the box can have been opened. A box that came
     late is typed late, so nothing is said of later ones."""
-    for head in grid.rows_with("录入时间".__eq__, HEADER_WITHIN, digits=False)[:1]:
-        column = grid.row_texts(head).index("录入时间")
+    for head in grid.rows_with(_TYPED_AT.__contains__, HEADER_WITHIN, digits=False)[:1]:
+        column = next(at for at, text in enumerate(grid.row_texts(head)) if text in _TYPED_AT)
         texts = enumerate(grid.column_texts(column, head + 1), head + 1)
-        moments = {row: one for row, text in texts if (one := moment_in(text))}
+        moments = {row: one for row, text in texts if (one := moment_in(text) or time_in(text))}
         if len({one.day for one in moments.values()}) == 1:
             begun, _ = sitting(sorted(one.minute for one in moments.values()))
             if rows := [row for row, one in moments.items() if one.minute < begun]:

@@ -4,13 +4,14 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Sequence
-from dataclasses import field
+from dataclasses import field, replace
 from itertools import pairwise
 
 from tally.domain.frozen import frozen
 from tally.domain.regex import regex
 
 PAUSE, _LULL = 30, 10  # minutes: between two occasions, and the most within one short one
+_NOON = 12 * 60
 _MOMENT = regex(r"(\d{1,4}(?:\D\d{1,4}){1,2})\D+(\d\d?):(\d\d)(:\d\d)?.*")
 _HALF = regex(r"(?i)(下午|晚上|pm)|上午|am")
 _FIGURES = regex(r"\d+")
@@ -41,6 +42,16 @@ def moment_in(text: str) -> HandedIn | None:
         hour = hour % 12 + 12 * bool(half[1])
     day = "-".join(figure.zfill(2) for figure in _FIGURES.findall(match[1]))
     return HandedIn(day, 60 * hour + int(match[3]), bool(match[4]), int((match[4] or ":0")[1:]))
+
+
+def time_in(text: str) -> HandedIn | None:
+    """Read a time that has no day, as Ctrl+Shift+; puts it; nobody types ballots at one in the night.
+
+    >>> [time_in(text).minute for text in ("8:03", "15:00:20", "1:05")]
+    [483, 900, 785]
+    """
+    found = moment_in(f"1-1-1 {text}")
+    return found and replace(found, minute=found.minute + _NOON * (found.minute < _NOON // 2))
 
 
 def sitting(times: Sequence[int]) -> tuple[int, int]:

@@ -1,4 +1,4 @@
-"""A running number that no count reads (行、序号), and that was copied or deleted along with its rows.
+"""A running number that no count reads (行、序号、a scan's name), copied or deleted along with its rows.
 
 Whoever pastes rows gives them new 票号, since doubles are refused. The other numbers stay as they were, and show a
 paste that is far too short for any reckoning of chance.
@@ -20,7 +20,8 @@ from tally.domain.remedies import CHECK_THESE_BALLOTS, LOOK_FOR_THE_MISSING
 from tally.sheets.grid import Grid
 
 _MADE_FROM = regex(r"(\d+)(?:\W?[a-zA-Z甲乙丙丁]|[-_之(（]\d[)）]?)")
-_BEFORE_A_NUMBER = regex(r"^[A-Za-z№#.]{1,4}-?")  # No7002
+_A_NUMBER = regex(r"(?:.{0,60}[^\d:/.,]|[A-Za-z№#.]{1,4})?(\d{1,18})[号张页]?")  # No7002, 一组-017; no time, no share
+_A_PICTURE = regex(r"(?i).{1,200}\.(jpe?g|png|tiff?|bmp|heic|pdf)")
 _MOST = 4096  # ballots
 _NAMED = 6  # rows
 _MOSTLY = 3  # rows that follow a rule, for each one that does not
@@ -84,13 +85,18 @@ def perhaps_retyped(grid: Grid, pile: Pile) -> Iterator[Problem]:
 
 
 def _again(grid: Grid, codes: Sequence[int]) -> list[tuple[int, int]]:
-    """Return where a number comes again and where it stood first, in cells that mostly count up by one."""
+    """Return where a number comes again and where it stood first, in cells that tell one paper from another."""
     firsts = {code: at for at, code in reversed([*enumerate(codes)]) if code}
     if not len(codes) <= 2 * len(firsts) < 2 * len(codes):
         return []
-    texts = [_BEFORE_A_NUMBER.sub("", grid.texts[code]) for code in firsts]
-    steps = np.diff(sorted(int(text) for text in texts if text.isdecimal() and len(text) < 10))
-    running = int(np.count_nonzero(steps == 1))
-    if running <= max(_MOSTLY, _MOSTLY * (len(texts) - 1 - running)):
+    texts = [grid.texts[code].strip() for code in firsts]
+    if not (all(map(_A_PICTURE.fullmatch, texts)) or _count_up(texts)):
         return []
     return [(at, firsts[code]) for at, code in enumerate(codes) if code and firsts[code] < at]
+
+
+def _count_up(texts: Sequence[str]) -> bool:
+    """Whether the numbers that texts end in mostly follow one another."""
+    steps = np.diff(sorted(int(found[1]) for found in map(_A_NUMBER.fullmatch, texts) if found))
+    running = int(np.count_nonzero(steps == 1))
+    return running > max(_MOSTLY, _MOSTLY * (len(texts) - 1 - running))

@@ -9,7 +9,7 @@ from pathlib import PurePosixPath
 import numpy as np
 
 from tally.ballots.form_headings import noted_columns
-from tally.ballots.heading_words import folded
+from tally.ballots.heading_words import FILE_OF_ORIGIN, folded
 from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile
 from tally.domain.election import Election
@@ -24,7 +24,7 @@ from tally.sheets.grid import Grid
 
 _TITLES, _MOST_ROWS = 2, 4096  # rows
 _REHEARSED = regex("演练|彩排|模拟|练习|测试数据|预演|演习|试投票?$")
-_BATCHES = ("批次", "批号", "票箱", "箱号", "组别")  # columns that name a pile, and are not read
+_BATCHES = ("批次", "批号", "票箱", "箱号", "组别", *FILE_OF_ORIGIN)  # columns that name a pile, and are not read
 _SOUNDED = regex("(?<!经)(摸底|民主推荐|会议推荐|民主测评|意向性?投票)(?!.*(产生|确定|正式))")
 _DISCARDED = regex(
     "(作废|勿用|弃用)(?!的?选?票)|(更正|改)前|未剔除|[未没]录完|待补|待重[录做]|需重录|[草初]稿|自动恢复|冲突副本"
@@ -77,7 +77,7 @@ def _batches(grid: Grid) -> Iterator[list[str]]:
     for head in grid.rows_with(_BATCHES.__contains__, _ROUND_IT, digits=False)[:1]:
         for at in (at for at, text in enumerate(grid.row_texts(head)) if text in _BATCHES):
             beside = np.count_nonzero(grid.codes[:, head + 1 :], axis=0) > 1  # a note has its row to itself
-            texts = (grid.texts[code] for code in grid.used(grid.codes[at, head + 1 :][beside])[:_WIDEST])
+            texts = (grid.texts[code] for code in grid.used(grid.codes[at, head + 1 :][beside])[:_MOST_ROWS])
             of_teams = grid.text(head, at) == "组别"  # of a team called 演练 `made_up` speaks
             yield [text for text in texts if not (of_teams and re.search("演练|模拟|练习|测试", text))]
 

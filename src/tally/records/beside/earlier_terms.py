@@ -22,8 +22,6 @@ from tally.records.beside.barred_elsewhere import barred
 from tally.records.beside.other_candidates import is_against, notes_in
 from tally.records.vote_chain import OUT, seen_from
 from tally.rules.candidate_surplus import votes_count
-from tally.rules.meeting import contest_quorum
-from tally.rules.rulebook import rule_book
 from tally.rules.struck_out import FOUND_UNFIT, is_confirmed
 
 _DECIDING = ("writein_unmarked", "writein_needs_oppose", "foreign_marks", "majority_base", "valid_limit")
@@ -33,7 +31,7 @@ _MOST_VOTES = 8
 def on_other_terms(canvass: Canvass, asked: set[object]) -> Iterator[Problem]:
     """Warn of somebody elected or tied who could not be there (T279), unless the name is among those `asked` about,
     or whom a note left there puts in doubt (T885); and of a method that counts otherwise than before (T857),
-    of fewer people entitled (T405), of a name once written in (T412)."""
+    of a name once written in (T412)."""
     election, named = canvass.election, {*asked}
     yield from _beside_and_gone(election)
     for nth, earlier in enumerate(islice(_before(election), _MOST_VOTES)):
@@ -65,7 +63,6 @@ def on_other_terms(canvass: Canvass, asked: set[object]) -> Iterator[Problem]:
                 file, *inside = doubt.place.partition(" › ")
                 yield replace(doubt, place="".join((seen_from(earlier.folder / file, election.folder), *inside)))
         if results and not nth:
-            yield from _fewer_entitled(earlier, election, results[0].contest)
             yield from (one for result in results for one in _once_written_in(earlier, election, result))
         then, now = earlier.method.as_json(), election.method.as_json()
         other = tuple(f"{key} = {then[key]}".lower() for key in _DECIDING if then[key] not in (None, now[key]))
@@ -83,15 +80,6 @@ def _beside_and_gone(election: Election) -> Iterator[Problem]:
             found = say("找不到同时进行的那次投票的目录，当作还没有投：{record}", record=record)
             remedy = say("目录改了名、挪了地方的，改正 beside，再计票；在别的电脑上的，复制过来")
             yield warning("T870", place(FILE, "previous"), found, remedy)
-
-
-def _fewer_entitled(earlier: Election, election: Election, contest: Contest) -> Iterator[Problem]:
-    """Warn where the quorum holds only because fewer are called entitled than at the vote before (T405)."""
-    then, now, book = earlier.attendance.entitled, election.attendance.entitled, rule_book(election)
-    as_before = replace(election, attendance=replace(election.attendance, entitled=then))
-    if then > now and contest_quorum(book, election, contest).holds > contest_quorum(book, as_before, contest).holds:
-        found = say("应到上一次是{then}名，这一次是{now}名；照上一次的算，不够法定人数", then=then, now=now)
-        yield warning("T405", place(FILE, "attendance.entitled"), found, say("有人离场只改实到（present），不改应到"))
 
 
 def _once_written_in(earlier: Election, election: Election, result: ContestResult) -> Iterator[Problem]:

@@ -17,7 +17,7 @@ from tally.domain.problem import Problem, place, warning
 from tally.domain.remedies import LOOK_FOR_THE_MISSING
 from tally.folder.election import FILE
 from tally.records.questions.at_stake import concerned, decided_by, placed, votes_of
-from tally.rules.meeting import election_quorum, voted
+from tally.rules.meeting import contest_quorum, election_quorum, voted
 from tally.rules.rulebook import rule_book
 
 _ONE_MORE_IN = 20
@@ -147,20 +147,24 @@ def more_than_printed(canvass: Canvass) -> Iterator[Problem]:
 
 
 def fewer_entitled(canvass: Canvass) -> Iterator[Problem]:
-    """Ask where the bar is of those entitled, who were others at the vote before, and that decides (T405)."""
-    election = canvass.election
-    for result in canvass.results:
-        earlier = (
-            election.previous.votes[-1:]
-            if election.previous and result.contest.id in election.previous.contests
-            else ()
-        )
-        then, now = next((vote["attendance"]["entitled"] for vote in earlier), None), election.attendance.entitled
-        if result.count and then and result.majority.base == "entitled" and result.need == now // 2 + 1:
+    """Ask where others were entitled at the vote before, and that decides on the quorum or on a seat (T405)."""
+    election, book = canvass.election, canvass.book
+    previous, now = election.previous, election.attendance.entitled
+    if not previous or not previous.votes or not (then := previous.votes[-1]["attendance"]["entitled"]):
+        return
+    as_before = replace(election, attendance=replace(election.attendance, entitled=then))
+    where, remedy = place(FILE, "attendance.entitled"), say("有人离场只改实到（present），不改应到")
+    results = [one for one in canvass.results if one.contest.id in previous.contests]
+    if any(
+        contest_quorum(book, election, one.contest).holds > contest_quorum(book, as_before, one.contest).holds
+        for one in results
+    ):
+        found = say("应到上一次是{then}名，这一次是{now}名；照上一次的算，不够法定人数", then=then, now=now)
+        yield warning("T405", where, found, remedy)
+    for result in results:
+        if result.count and result.majority.base == "entitled" and result.need == now // 2 + 1:
             votes = votes_of(result.count)
             if names := concerned(result, votes, votes, then // 2 + 1):
-                found = say(
-                    "应到上一次是{then}名，这一次是{now}名；这关系到{names}是否当选", then=then, now=now, names=names
-                )
-                remedy = say("有人离场只改实到（present），不改应到")
-                yield warning("T405", place("election.toml", "attendance.entitled"), found, remedy)
+                figures = {"then": then, "now": now, "names": names}
+                found = say("应到上一次是{then}名，这一次是{now}名；这关系到{names}是否当选", **figures)
+                yield warning("T405", where, found, remedy)

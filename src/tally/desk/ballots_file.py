@@ -35,7 +35,7 @@ def write_ballots(desk: Desk, election: Election) -> list[str]:
     """Write what each typist typed, and `ballots.xlsx` with what both stand for; return the files to count.
 
     Raises `Problems`: T847 a `ballots.xlsx` that the desk did not write, or nothing to write,
-    T848 ballots that only one has typed, or both otherwise.
+    T848 ballots of a contest that both have begun, which only one has typed, or both otherwise.
     """
     void = void_before_counting(election)
     contests = [contest for contest in election.contests if contest.id not in void]
@@ -51,11 +51,17 @@ def write_ballots(desk: Desk, election: Election) -> list[str]:
     if not any(desk.typed(contest, typist).ballots for contest in contests for typist in (FIRST, SECOND)):
         refuse(_nothing_typed(contests))
     refuse(problem for contest in contests for problem in _too_few_boxes(desk, contest))
-    double = any(map(desk.is_double, contests))
-    refuse(problem for contest in contests if double for problem in _unsettled(desk, contest))
-    for typist in (FIRST, SECOND) if double else (FIRST,):
+    twice = [*filter(desk.is_double, contests)]
+    refuse(problem for contest in twice for problem in _unsettled(desk, contest))
+    for typist in (FIRST, SECOND) if twice else (FIRST,):
         _write_entry(desk, election, contests, typist)
-    ballots = _agreed(desk, election, contests) if double else _entry_file(desk, FIRST).read_bytes()
+    if not twice:
+        ballots = _entry_file(desk, FIRST).read_bytes()
+    elif any(desk.typed(contest, FIRST).ballots for contest in contests if contest not in twice):
+        # What the two have settled holds; but a record has one word for its entry, and that is then `single`.
+        ballots = entry_workbook(election, {one.id: rows(standing(desk, one), Form.of(one)) for one in contests})
+    else:
+        ballots = _agreed(desk, election, contests)
     of_these = {"sha256": hashlib.sha256(ballots).hexdigest(), "typed": typed_now(desk, election)}
     _write(desk, desk.folder / BALLOTS, ballots, logs, **of_these, doubts=[*map(astuple, typing_doubts(desk))])
     return [*map(str, filter(None, (scanned, desk.folder / BALLOTS)))]

@@ -47,3 +47,25 @@ def test_rows_left_from_the_rehearsal(heading: str, usual: str, odd: str, warned
     a_workbook(a_folder(tmp_path, present=20) / "b.xlsx", {"党委委员": [("票号", *NAMES, heading), *rows]})
     run = tally("count", "b.xlsx", cwd=tmp_path)
     assert (run.status, "试录时留下的" in run.err or "T877" in run.err) == (0, warned), run.err
+
+
+@pytest.mark.parametrize(
+    ("heading", "usual", "odd"),
+    [
+        ("人工更正", "", "丙三0 丁四1"),
+        ("识别结果", "正常", "待人工复核"),
+        ("Status", "ok", "spoiled"),
+        ("Valid", 1, 0),
+        ("重张", 0, 1),
+    ],
+)
+def test_a_column_that_sets_some_of_a_scanner_s_rows_apart(
+    heading: str, usual: object, odd: object, tmp_path: Path
+) -> None:
+    a_folder(tmp_path, present=20, extra='[input]\nprofile = "zero-one"')
+    for some in (3, 0):
+        marks = ([int(sign == "○") for sign in TEN[at * 7 % 9]] for at in range(20))
+        rows = [(at + 1, *own, odd if at < some else usual) for at, own in enumerate(marks)]
+        a_workbook(tmp_path / "b.xlsx", {"Sheet1": [("票号", *NAMES, heading), *rows]})
+        run = tally("count", "b.xlsx", cwd=tmp_path)
+        assert (run.status, "T885" in run.err) == (0, bool(some)), run.err

@@ -52,7 +52,7 @@ from tally.ballots.other_team import short_of_its_name
 from tally.ballots.reading import Reading
 from tally.ballots.remarks import Pile, taken_back
 from tally.ballots.unfollowed.routine_words import own_names
-from tally.ballots.unfollowed.unread_words import unread_words
+from tally.ballots.unfollowed.unread_words import not_followed, unread_words
 from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile, Tallied
 from tally.domain.election import Election
@@ -155,12 +155,14 @@ def _words(sheet: ReadSheet, piles: Sequence[Pile]) -> Iterable[Problem]:
     known += filter(is_like_a_name, sheet.written_in) if known else ()  # a long one is no remark: it got its votes
     closely = bool(known) and not sheet.skip
     apart = set_apart(grid, sheet.parts, piles, election) if closely else {}
+    added_to = not sheet.skip and all(part.by_hand for part in sheet.parts)
     unclear, notes = bracketed(grid, piles, tables, election.contests, sheet.written_in)
     return (
         taken_back(grid, piles)
         or unclear
         or unread_words(grid, piles, election.contests, tables, known, apart | notes)
         or (spread_notes(sheet.whole, piles, election.contests, own=True) if tables and closely else ())
+        or (not_followed(grid, set_apart(grid, sheet.parts, piles, election)) if added_to else ())
     )
 
 

@@ -6,6 +6,7 @@ What the cells of an export's columns of marks say, as numbers.
 from __future__ import annotations
 
 from collections.abc import Container, Mapping, Sequence
+from dataclasses import replace
 
 import numpy as np
 
@@ -130,7 +131,8 @@ def _part(
     problems += [left_out(grid, people, places[0], choices.left_out)] if choices.left_out else []
     problems += _other_seats(grid, people, contest, headed[0])
     problems.append(read_by_profile(grid, people, profile, count if ranked else ""))
-    return Part(contest, "columns", matrix.grid(), problems=tuple(problems), profile=profile.id, ordered=ranked)
+    part = Part(contest, "columns", matrix.grid(), problems=tuple(problems), profile=profile.id)
+    return replace(part, ordered=ranked, by_hand=by_hand)
 
 
 def _add_beside(

@@ -40,7 +40,8 @@ class Part:
 
     `grid` is them as a matrix, None where the sheet holds figures (`tallied`) or was refused (`problems`). `rest` is
     the number of ballots that approve everybody printed and are not in the sheet, `rest_row` where it stands. `ordered`
-    is whether the ballots are orders of choice, of which the election says what counts.
+    is whether the ballots are orders of choice, of which the election says what counts. An export is `by_hand`
+    where it is a plain table, to which people add columns of their own.
     """
 
     contest: Contest
@@ -52,6 +53,7 @@ class Part:
     problems: tuple[Problem, ...] = ()
     profile: str = ""
     ordered: bool = False
+    by_hand: bool = False
 
     def saying(self, *problems: Problem) -> Part:
         """Return the part with more to be said."""

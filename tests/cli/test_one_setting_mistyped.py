@@ -105,3 +105,27 @@ def test_a_calendar_of_one_year_and_one_day(years: str, error: str, tmp_path: Pa
     (tmp_path / "plan.toml").write_text(f"{PLAN}years = {years}\n", encoding="utf-8")
     said = tally("plan", "plan.toml", cwd=tmp_path).err
     assert (said.count("错误 T"), error in said) == (bool(error), True), said
+
+
+@pytest.mark.parametrize(
+    ("present", "issued", "remedy"), [(24, 30, "写 present = 30"), (30, 20, "改正 election.toml 的 issued")]
+)
+def test_one_number_makes_a_vote_void(present: int, issued: int, remedy: str, tmp_path: Path) -> None:
+    second = '[[contest]]\nid = "discipline"\noffice = "纪委委员"\nseats = 2\ncandidates = "others.xlsx"\n'
+    a_folder(tmp_path, present=present, entitled=30, contest=f"issued = {issued}\ncollected = 30", extra=second)
+    theirs = ("戊五", "己六", "庚七")
+    a_workbook(tmp_path / "others.xlsx", {"纪委委员": [("姓名",), *zip(theirs)]})
+    ours = [("党委委员选票（收回30张）",), *ballot_rows([*(TEN * 3)[:-1], [*"○○○×", "", "", "无法辨认"]])]
+    a_workbook(
+        tmp_path / "ballots.xlsx", {"党委委员": ours, "纪委委员": ballot_rows(["○○×"] * present, ("票号", *theirs))}
+    )
+    run = count(tmp_path)
+    assert (run.status, remedy in run.err, "T405" in run.err, "T885" in run.err) == (3, True, False, False), run.err
+    assert "票号" not in run.account
+
+
+def test_somebody_whom_the_list_lacks_is_no_case_for_a_waiver(tmp_path: Path) -> None:
+    a_folder(tmp_path, names=NAMES[:3])
+    a_workbook(tmp_path / "ballots.xlsx", {"党委委员": ballot_rows(TEN, ("票号", *NAMES[:3], "周小军"))})
+    said = count(tmp_path).err
+    assert ("写进候选人名单" in said, "waiver" in said, "连带的问题（T403）" in said) == (True, False, True), said

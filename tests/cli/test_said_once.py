@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from pathlib import Path
+from random import Random
 
 import pytest
 
@@ -47,3 +48,13 @@ def test_a_tick_for_somebody_else_is_no_name(answers: tuple[object, object], tmp
     a_form(a_folder(tmp_path), *answers)
     run = tally("count", "b.xlsx", cwd=tmp_path)
     assert (run.status, run.err.count("错误 T"), "只有勾选，没有写另选的是谁" in run.err) == (1, 1, True), run.err
+
+
+def test_one_team_types_another_sign(tmp_path: Path) -> None:
+    a_folder(tmp_path, present=120, extra='[input]\nnumbering = "per-file"')
+    for team, sign in enumerate("○√○", 1):
+        ballots = [one.replace("○", sign) for one in Random(team).choices(["○○○×", "○○×○", "○×○○"], (30, 2, 2), k=40)]
+        a_workbook(tmp_path / f"第{team}组.xlsx", {"党委委员": ballot_rows(ballots)})
+    files = sorted(tmp_path.glob("第*"))
+    said, whole = (tally("count", *files, *more, cwd=tmp_path).err for more in ((), ("--verbose",)))
+    assert ("注意 T681" in said, "\n注意 T880" in said, "\n注意 T880" in whole) == (True, False, True)

@@ -74,25 +74,25 @@ def read_sheet(
             return not grid.rows
         parts = [Part(contest, "matrix", grid) for contest in named]
     reading.known = True
+    if all(part.contest.id in skip for part in parts):  # the marks of a void vote are no notes on another's ballots
+        return True
     reading.counted += [] if election.title else [whole]  # only a trial count looks at them again
     reading.figures += [whole] if parts[0].tallied or said or may_sum_up(whole) or may_state(whole) else []
     reading.problems += said
-    if not grid.visible and any(part.contest.id not in skip for part in parts):
+    if not grid.visible:
         reading.problems.append(_hidden_sheet(shown, name))
-    own_words: list[Problem] = []
     first = len(reading.problems)
-    if any(part.contest.id not in skip for part in parts):
-        reading.problems += [
-            *_computed(grid, where, target.file),
-            *noted(grid),
-            *of_another_team(grid, target.file.stem),
-        ]
-        own_words = [
-            *not_for_counting(grid, target.file.stem, election),
-            *other_key(grid, target.file.stem, election),
-            *other_figures(grid, election),
-            *more_in_all(grid, [part.contest for part in parts], election),
-        ]
+    reading.problems += [
+        *_computed(grid, where, target.file),
+        *noted(grid),
+        *of_another_team(grid, target.file.stem),
+    ]
+    own_words = [
+        *not_for_counting(grid, target.file.stem, election),
+        *other_key(grid, target.file.stem, election),
+        *other_figures(grid, election),
+        *more_in_all(grid, [part.contest for part in parts], election),
+    ]
     reading.problems += own_words
     before, refused, earlier = len(reading.piles), set(reading.refused), len(reading.problems)
     for part in parts:

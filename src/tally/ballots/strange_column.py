@@ -16,6 +16,10 @@ _COMMITTEE = regex(r"[-_—:：]?[党纪]委(委员)?(选?票)?的?[-_—:：]?"
 _OF_ONE_BALLOT = regex(r"整票无效|另选他人\d{0,3}(符号)?")
 _TELLING = 8  # rows
 _WIDE = 200  # columns; in wider sheets rows are not counted out for each
+SOMEBODY_UNLISTED = say(
+    "改正姓名；是另一种选票的候选人，移到那种选票的工作表；是另选的人，把姓名逐票填在“另选他人1”一列；"
+    "选票上印着的，写进候选人名单（退出了的再写 withdrawn），不要删去这一列：有没有超选，要连它一起看"
+)
 
 
 def strange_column(grid: Grid, row: int, column: int, contest: Contest) -> Problem:
@@ -38,10 +42,7 @@ def _remedy(grid: Grid, row: int, column: int) -> Message:
     if "".join(heading.split()) in _VOID:
         return with_void(say("写好以后删去这一列"), heading)
     if is_likely_name(heading.strip()) and 2 * sum(fold(text) in FAMILIES for text in cells) > len(cells):
-        return say(
-            "改正姓名；是另一种选票的候选人，移到那种选票的工作表；是另选的人，把姓名逐票填在“另选他人1”一列；"
-            "选票上印着的，写进候选人名单（退出了的再写 withdrawn），不要删去这一列：有没有超选，要连它一起看"
-        )
+        return SOMEBODY_UNLISTED
     remedy = say(
         "改正姓名；是另一种选票的候选人，移到那种选票的工作表；是另选的人，把姓名逐票填在“另选他人1”一列；"
         "不是选票内容的，删去这一列。"

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import Any
 
 from tally.ballots.files.paths import open_elsewhere
+from tally.ballots.strange_column import SOMEBODY_UNLISTED
 from tally.counting.canvass import Canvass, canvass_counts, preconditions, void_before_counting
 from tally.counting.engine import Engine, here
 from tally.counting.piles import Counted, Scope, Watch, read_piles, refuse_errors
@@ -51,7 +52,7 @@ def count_election(
         of_the_list = (one for one in election.remarks if lacking and one.code in DOUBTS)
         headless = any(one.code == "T330" for one in problems)  # the list may be the other committee's
         anothers = (one for one in election.remarks if headless and not lacking and one.code == "T281")
-        refuse_errors(problems, before=(*preconditions(election), *of_the_list, *anothers))
+        refuse_errors(problems, before=(*_unless_unlisted(election, problems), *of_the_list, *anothers))
     try:
         result = canvass_counts(
             election, entered.counted.counts, [*election.remarks, *problems], entered.counted.unused
@@ -67,6 +68,14 @@ def count_election(
         entry=entered.counted.entered(doubled=entered.doubled),
         rulings=rulings.rulings,
     )
+
+
+def _unless_unlisted(election: Election, problems: Sequence[Problem]) -> Iterator[Problem]:
+    """Yield the preconditions. A margin that is too small (T403) follows from a list that lacks somebody who has a
+    column of marks (T331): no waiver is the way out."""
+    lacking = {one.found.values.get("office") for one in problems if one.remedy == SOMEBODY_UNLISTED}
+    for one in preconditions(election):
+        yield replace(one, follows=True) if one.code == "T403" and one.found.values.get("office") in lacking else one
 
 
 @frozen

@@ -10,7 +10,7 @@ from tally.domain.problem import Problem, Severity, place
 def without_echoes(problems: Sequence[Problem]) -> list[Problem]:
     """Return the problems but for those that add nothing to another: no cell, no name and nothing else to do."""
     warned = [one for one in problems if one.severity is Severity.WARNING]
-    echoes = (_quotes_named_cells, _sorts_no_name, _doubts_a_missed_quorum)
+    echoes = (_quotes_named_cells, _sorts_no_name, _doubts_a_missed_quorum, _issues_to_an_overfull_box)
     return [one for one in problems if not any(echo(one, warned) for echo in echoes)]
 
 
@@ -39,3 +39,9 @@ def _doubts_a_missed_quorum(problem: Problem, said: Sequence[Problem]) -> bool:
         return False
     noted = (one.found.values for one in said if one.code == "T857" and "entitled" in one.found.values)
     return any(one.get("present") == values["count"] for one in noted)
+
+
+def _issues_to_an_overfull_box(problem: Problem, said: Sequence[Problem]) -> bool:
+    """Whether ballots issued and people present differ (T405) in a vote that is void by one of these (T517)."""
+    overfull = (one.place for one in said if one.code == "T517" and "id" not in one.remedy.values)
+    return (problem.code, problem.rule) == ("T405", "I5") and problem.place in overfull

@@ -56,6 +56,7 @@ def under_their_slips(canvass: Canvass, problems: Iterable[Problem]) -> list[Pro
     """Return the problems of a count with each contest's `traces` below the warning that tells most of its slip."""
     said = without_echoes([*problems])
     for result in canvass.results:
+        said = _under_the_other_sign(said, result)
         own = [one for one in said if _is_a_trace(one) and is_of(one, result)]
         leads = [one for one in own if one.code in _LEADING]
         if not leads:
@@ -67,6 +68,14 @@ def under_their_slips(canvass: Canvass, problems: Iterable[Problem]) -> list[Pro
         traces += _overvotes_in(lead, result, said)
         said = [replace(one, traces=tuple(traces)) if one is lead else one for one in said if one not in traces]
     return said
+
+
+def _under_the_other_sign(said: list[Problem], result: ContestResult) -> list[Problem]:
+    """Put piles that are unlike the rest (T880) below a sign that another pile was typed in (T681): its approvals
+    are not counted yet, so the sound piles stand out."""
+    lead = next((one for one in said if one.code == "T681" and is_of(one, result)), None)
+    unlike = [one for one in said if one.code == "T880" and is_of(one, result)] if lead else []
+    return [replace(one, traces=(*one.traces, *unlike)) if one is lead else one for one in said if one not in unlike]
 
 
 def _rank(problem: Problem) -> tuple[bool, bool, int]:

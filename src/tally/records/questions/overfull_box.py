@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from tally.domain.message import say
+from tally.domain.message import Message, say
 from tally.domain.problem import Problem, place, warning
 from tally.folder.election import FILE
 
@@ -27,8 +27,21 @@ def overfull_boxes(record: Mapping[str, Any]) -> Iterator[Problem]:
                 voted=voted,
                 more=collected - voted,
             )
-            remedy = say(
-                "宣布无效以前再清点一遍，也核对实到人数；每种选票各写各的：--collected {id}=张数。数没有错的，不用改",
-                id=contest["id"],
-            )
+            remedy = _remedy(contest, record["attendance"])
             yield warning("T517", place(FILE, contest["id"]), found, remedy, "V1")
+
+
+def _remedy(contest: Mapping[str, Any], attendance: Mapping[str, Any]) -> Message:
+    """Name the one number that disagrees with the others, where there is such a one."""
+    issued, collected, present = contest["ballots"]["issued"], contest["ballots"]["collected"], attendance["present"]
+    if issued and present and present < collected <= issued <= attendance["entitled"]:
+        return say(
+            "宣布无效以前核对实到人数：来的要是{issued}人，在 election.toml 写 present = {issued}。数没有错的，不用改",
+            issued=issued,
+        )
+    if issued and issued < collected <= (present or 0):
+        return say("宣布无效以前核对发出的张数：写错了的，改正 election.toml 的 issued。数没有错的，不用改")
+    return say(
+        "宣布无效以前再清点一遍，也核对实到人数；每种选票各写各的：--collected {id}=张数。数没有错的，不用改",
+        id=contest["id"],
+    )

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
 
@@ -13,7 +13,9 @@ from tally.ballots.other_sheets import (
     look_like_ballots,
     mere_lists,
 )
+from tally.ballots.other_team import teams_named
 from tally.ballots.reading import Reading
+from tally.ballots.remarks import names_contest
 from tally.ballots.rulings.rulings_file import holds_rulings
 from tally.domain.election import Contest, Election
 from tally.domain.message import say
@@ -54,6 +56,7 @@ def sheets_of(
     looked_at = [target.sheet] if target.sheet else [name for name in names if not accompanies(name, workbook.grid)]
     by_name = {name: tuple(contest for contest in election.contests if is_of(name, contest)) for name in looked_at}
     if any(by_name.values()):
+        by_name |= _of_teams(by_name, election)
         unnamed = [name for name in looked_at if not by_name[name]]
         sums = look_like_ballots(workbook, unnamed, shown, election, reading)
         named_here = [(name, found) for name, found in by_name.items() if found]
@@ -62,6 +65,14 @@ def sheets_of(
     reading.aside += map(workbook.grid, lists)
     reading.problems += (left_out(shown, name) for name in lists)
     return [(name, election.contests) for name in looked_at if name not in lists]
+
+
+def _of_teams(by_name: Mapping[str, Sequence[Contest]], election: Election) -> dict[str, tuple[Contest, ...]]:
+    """Return the sheets called after a team and a contest (一组党委) that has no sheet of its own: one committee was
+    typed by several teams, the other in one go."""
+    left = [one for one in election.contests if not any(one in found for found in by_name.values())]
+    called = {name: (*(one for one in left if names_contest(name, one)),) for name in by_name if teams_named(name)}
+    return {name: found for name, found in called.items() if len(found) == 1 and not by_name[name]}
 
 
 def columns_of(

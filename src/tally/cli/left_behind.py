@@ -20,12 +20,13 @@ from tally.domain.problem import FEW, Problem, Problems, warning
 from tally.domain.recorded import Record
 from tally.records.afterwards.second_thoughts import not_counted
 from tally.records.beside.notes import hand_counts_left_behind, notes_left_behind, teams_left_behind
+from tally.records.beside.other_files import called_corrections
 from tally.records.beside.recorded_count import MOST_FILES, UNREAD
 from tally.records.beside.tables import has_marks_under_names
 from tally.records.beside.unused_ballots import MOST_BALLOTS, MOST_BESIDE
 from tally.records.beside.workbooks import MOST_BYTES, too_wide
 from tally.records.count_election import count_election
-from tally.records.lying_about import put_by_people, rooms, unread_texts
+from tally.records.lying_about import TEXTS, put_by_people, rooms, unread_texts
 from tally.records.questions.not_on_the_ballot import added_last, empty_columns, hardly_chosen, not_printed
 from tally.records.vote_chain import seen_from
 from tally.sheets.workbook import open_workbook
@@ -78,6 +79,10 @@ def _as_a_trial_would(found: BallotsAlone, new: NewElection, known: Sequence[Pat
         )
         yield from {name: one for one in people if (name := one.found.values["name"]) not in asked}.values()
         yield from (one for one in canvass.remarks if one.code == "T878")
+        pictures = (path for path in called_corrections(canvass) if path.suffix.lower() not in SHEETS | TEXTS)
+        for path in (path for path in pictures if path.resolve() not in told):
+            behind = say("{found}；这个文件没有复制到选举目录", found=say("名称像是对选票的更正"))
+            yield warning("T873", path.as_posix(), behind, say("是这次选举的，照它改好录入表再计；用不着的，不用管"))
 
 
 def _counted_somehow(trial: Election, files: Sequence[str]) -> tuple[Canvass, Record] | None:

@@ -25,6 +25,7 @@ from tally.records.printed.paper_index import is_a_paper, is_as_noted, known_pap
 from tally.records.store import ENTRIES, FILE
 from tally.records.vote_chain import OUT, seen_from
 
+_AN_ENTRY = regex("(?i)录入|选票|ballot")
 TEXTS = frozenset({".txt", ".md", ".docx", ".doc", ".wps", ".odt"})
 CORRECTED = regex("(?<![未待])(更正|改正|修[改订]|最[终新]|定稿|改[好后过]|改[)）]?$)(?!以?前)")  # in a name
 _WRITTEN = ("ballots.csv", "ballots-shuffled.csv", "proof.xlsx", "audit-sample.xlsx", "season.xlsx")
@@ -130,10 +131,17 @@ def _within(room: Path, *, folders: bool = False) -> list[Path]:
     return []
 
 
+def _is_named_after(path: Path, folder: Path) -> bool:
+    """Whether a file is called the ballots, or a correction, of an election's folder."""
+    name = folder.resolve().name
+    return len(name) > 1 and name in path.stem and bool(CORRECTED.search(path.stem) or _AN_ENTRY.search(path.stem))
+
+
 def saved_above(folder: Path, files: Iterable[str]) -> set[Path]:
     """Return the workbooks right outside an election's folder that are newer than one of its `files`, where one of
     that name lies there: the folder was made from it, and people save what they have open under any name.
-    Else only its versions, such as ballots(1).xlsx; one that is called corrected, whatever time its copy has."""
+    Else only its versions, such as ballots(1).xlsx or 柳溪镇更正.xlsx; one that is called corrected, whatever
+    time its copy has."""
     found = set[Path]()
     for file in files:
         with suppress(OSError):
@@ -141,7 +149,8 @@ def saved_above(folder: Path, files: Iterable[str]) -> set[Path]:
             if ".." not in file and not (above.parent / ELECTION).exists():
                 beside = (path for path in above.parent.iterdir() if path.suffix == above.suffix)
                 alike = [path for path in beside if path.name[0] not in "~."]
-                alike = alike if above.is_file() else [path for path in alike if called(path.name) == called(file)]
+                ours = [path for path in alike if called(path.name) == called(file) or _is_named_after(path, folder)]
+                alike = alike if above.is_file() else ours
                 found.update(path for path in alike if path.stat().st_mtime > (folder / file).stat().st_mtime)
                 found.update(
                     path for path in alike if called(path.name) == called(file) and CORRECTED.search(path.stem)

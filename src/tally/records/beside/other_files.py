@@ -122,9 +122,15 @@ def slips_beside(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Unused]:
         if ours := ours or [text for text in texts if path.suffix == ".txt" and _gives_a_mark(text, people)]:
             known.add(path)
             yield Unused(path.as_posix(), tuple(quoted_line([text]) for text in ours), len(ours))
-    others = put_by_people(Path(), homes, _KINDS | SHEETS) - known
-    if names := tuple(discreet(path.as_posix()) for path in sorted(others) if _A_CORRECTION.search(path.stem)):
+    if names := tuple(discreet(path.as_posix()) for path in called_corrections(canvass) if path not in known):
         yield Unused("", names, len(names), beside=True)
+
+
+def called_corrections(canvass: Canvass) -> list[Path]:
+    """Return the files of any kind that lie next to a trial's, or where it is run, and are called corrections."""
+    homes = {Path(pile.name.partition(" › ")[0]).parent for result in canvass.results for pile in result.piles}
+    beside = put_by_people(Path(), {Path(), *homes}, _KINDS | SHEETS)
+    return sorted(path for path in beside if _A_CORRECTION.search(path.stem))
 
 
 def _gives_a_mark(line: str, people: Sequence[str]) -> bool:

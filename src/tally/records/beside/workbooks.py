@@ -71,11 +71,14 @@ def _with_the_first_vote(record: Record, folder: Path) -> Iterator[Path]:
 
 
 def left_with_the_congress(record: Record, folder: Path, kinds: Collection[str]) -> Iterator[Path]:
-    """Yield the files in the first vote's folder, and in its `next/`, that are called after a later vote."""
-    for home in ((folder / one["path"]).parent.parent for one in record["inputs"] if one["role"] == "previous"):
-        if home.resolve().parent.name != "next":  # there they are that vote's own
-            found = sorted(put_by_people(folder, [home, home / "next"], kinds))
-            yield from (path for path in found if LATER.search(path.stem) or "全会" in path.stem)
+    """Yield the files in the first vote's folder, and in its `next/`, that are called after a later vote, and
+    corrections that were saved there after its count."""
+    for before in (folder / one["path"] for one in record["inputs"] if one["role"] == "previous"):
+        if (home := before.parent.parent).resolve().parent.name != "next":  # there they are that vote's own
+            for path in sorted(put_by_people(folder, [home, home / "next"], kinds)):
+                with suppress(OSError):
+                    since = CORRECTED.search(path.stem) and path.stat().st_mtime > before.stat().st_mtime
+                    yield from [path] if since or LATER.search(path.stem) or "全会" in path.stem else ()
 
 
 def too_wide(paths: Iterable[Path]) -> list[Path]:

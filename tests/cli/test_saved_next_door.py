@@ -1,0 +1,59 @@
+"""A correction that was saved a step away from the count is named; teams' sheets are read beside a whole one."""
+
+from __future__ import annotations
+
+import os
+from pathlib import Path
+
+import pytest
+
+from building import NAMES, TEN, a_folder, a_whole_folder, a_workbook, ballot_rows
+from running import tally
+from voting import NAMES as NINE
+from voting import an_election_folder, vote
+
+MENDED = ("○○×○",) * 6 + TEN[6:]
+
+
+def later(path: Path) -> None:
+    os.utime(path, (path.stat().st_mtime + 60,) * 2)
+
+
+@pytest.mark.parametrize(("name", "said"), [("样板镇更正", True), ("样板镇选票录入", True), ("别的镇更正", False)])
+def test_a_workbook_called_after_the_folder(name: str, said: bool, tmp_path: Path) -> None:
+    a_whole_folder(tmp_path / "样板镇")
+    later(a_workbook(tmp_path / f"{name}.xlsx", {"党委委员": ballot_rows(MENDED)}))
+    assert (f"{name}.xlsx" in tally("count", "样板镇/ballots.xlsx", cwd=tmp_path).err) == said
+
+
+def test_a_photograph_that_init_leaves_behind(tmp_path: Path) -> None:
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": ballot_rows(TEN[:9])})
+    for name in ("录入更正单.png", "会场.png"):
+        (tmp_path / name).write_bytes(b"\x89PNG")
+    said = tally("init", "镇", "--from", "b.xlsx", "--seats", "3", "--present", "9", cwd=tmp_path).err
+    assert ("T873  录入更正单.png" in said, "会场.png" in said) == (True, False)
+
+
+def test_a_note_on_the_revote_in_the_first_vote_s_folder(tmp_path: Path) -> None:
+    first = an_election_folder(tmp_path, 1, NINE[:3], "entitled = 20\npresent = 20")
+    (old := first / "更正说明.txt").write_text("已照此改好", encoding="utf-8")
+    os.utime(old, (1e9, 1e9))
+    vote(first, {"党委委员": dict(zip(NINE, (8, 7, 5), strict=False))}, 20, seats=1)
+    assert tally("next", cwd=first).status == 0
+    (note := first / "更正.txt").write_text("1、2号票录反了", encoding="utf-8")
+    later(note)
+    further = first / "next" / "further"
+    vote(further, {"党委委员": {NINE[0]: 11, NINE[1]: 9, NINE[2]: 0}}, 20, seats=1)
+    run = tally("count", "ballots.xlsx", cwd=further)
+    assert ("录反了" in run.account, "更正说明" in run.account) == (True, False), run.err
+
+
+@pytest.mark.parametrize("teams", [("党委委员一组", "党委委员二组"), ("一组党委", "二组党委")])
+def test_one_committee_by_teams_and_the_other_whole(teams: tuple[str, str], tmp_path: Path) -> None:
+    second = '[[contest]]\nid = "discipline"\noffice = "纪委委员"\nseats = 2\ncandidates = "others.xlsx"\n'
+    a_workbook(a_folder(tmp_path, extra=second) / "others.xlsx", {"纪委委员": [("姓名",), *zip(NINE[:3])]})
+    head, *rows = ballot_rows(TEN, ("票号", *NAMES))
+    sheets = {teams[0]: [head, *rows[:4]], teams[1]: [head, *rows[4:]]}
+    a_workbook(tmp_path / "b.xlsx", sheets | {"纪委委员": ballot_rows(["○○×"] * 10, ("票号", *NINE[:3]))})
+    run = tally("count", "b.xlsx", "--json", cwd=tmp_path)
+    assert [who["approve"] for who in run.json["contests"][0]["candidates"]] == [9, 10, 7, 3]

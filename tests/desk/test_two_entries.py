@@ -8,7 +8,9 @@ from pathlib import Path
 from typing import Any
 
 from at_the_desk import Started, few, press, type_ballot
+from calling import a_desk, type_in
 from running import tally
+from tally.desk.ballots_file import standing
 
 BALLOTS = ("89", "79", "19")
 
@@ -62,3 +64,20 @@ def test_one_typist_never_sees_the_other(page: Any, start: Callable[..., Started
     assert "钱夏至" not in said
     assert '"typed": 2' not in said
     assert page.request.get(desk.addresses["desk"].partition("/host")[0] + "/a/committee/ballots/1").status == 200
+
+
+def test_a_settled_ballot_that_is_valid_either_way_is_read_back(
+    page: Any, start: Callable[..., Started], tmp_path: Path
+) -> None:
+    desk = a_desk(tmp_path, "×○", names=("甲一", "乙二"), seats=1)
+    type_in(desk, "○×", typist="乙")
+    page.goto(start(desk.folder).addresses["compare"])
+    page.get_by_text("拿出第 1 张").wait_for()
+    for key in ("1", "Enter", "2", "Enter"):  # 甲一 is crossed out, and at the entry page that is this key
+        press(page, key)
+    page.get_by_text("赞成甲一？").wait_for()
+    assert desk.differing(contest := desk.election().contests[0]) == [1]
+    for key in ("Backspace", "2", "Enter", "2", "Enter", "Enter"):
+        press(page, key)
+    page.get_by_text("没有不同的票").wait_for()
+    assert standing(desk, contest)[0].signs == ("×", "○")

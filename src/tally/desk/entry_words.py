@@ -60,6 +60,7 @@ WORDS: Mapping[str, Message] = {
     "closed": say("计票台重新启动过：第 {number} 张没有存。请用新地址打开，从那里接着录"),
     "lost": say("计票台没有回应：第 {number} 张没有存好。看看计票台是不是关了，再按 Enter，不会存重"),
     "against": say("{names}：甲和乙录的都不是这样。再看一眼选票，没有错就按 Enter"),
+    "read_back": say("赞成{names}？这一页按的是赞成的人，与录入页相反。没有错就按 Enter，错了按 ⌫"),
     "pen_paper": say("赞成的；按两次是 ×"),
     "pen_read": say("念到的；按两次是 ×"),
     "pen_oppose": say("不赞成"),

@@ -113,7 +113,7 @@ async function take(pressed) {
     if (answer) ballot.remark = answer[0];
     else ballot.reason = "";
   } else if (wanted === "save") {
-    const against = againstBoth();
+    const against = againstBoth() || otherWayRound();
     ballot.waits = ballot.digits = ""; // whatever is said next must be seen
     if (against && !warned.has(against)) note = against;
     else await save();
@@ -136,6 +136,13 @@ function againstBoth() {
   const typists = Object.values(form.pair ?? {}).filter(Boolean);
   const names = typists.length < 2 ? [] : unlikeAll(form, ballot.asJson(), typists);
   return names.length ? said("against", { names: names.join("、") }) : "";
+}
+
+// Here a key approves, which at the entry page opposes. Where a ballot is as valid either way, it is read back.
+function otherWayRound() {
+  const alike = form.pair && (form.candidates.length === 1 || 2 * form.seats === form.candidates.length);
+  const names = alike && !ballot.reason ? form.candidates.filter((_, at) => ballot.cells[at] === "approve") : [];
+  return names.length ? said("read_back", { names: names.join("、") }) : "";
 }
 
 // A ballot that was typed twice: the second press strikes it out.

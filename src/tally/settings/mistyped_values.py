@@ -15,6 +15,7 @@ from tally.domain.regex import regex
 DOUBLE, SINGLE = '"“”„‟＂〝〞「」『』', "'‘’‚‛＇`"
 OPEN, CLOSE, COMMAS, EQUALS, REMARK = "[［【〔", "]］】〕", ",，、;；", "=＝:：", "#＃"
 _AFTER_A_TEXT = f"{CLOSE}}}｝{COMMAS}{EQUALS}{REMARK}。"
+_NEXT_TEXT = regex(rf"[ \u3000]+[{DOUBLE}]\w")  # of a list that lacks a comma
 _BARE_KEY = regex(r"[\w.-]+", re.ASCII)
 _DATE = regex(
     r"(\d{4})\s*[-/.年]\s*(\d{1,2})\s*[-/.月]\s*(\d{1,2})\s*[日号]?[T\s]*"
@@ -135,7 +136,10 @@ class Value:
         start, escaped = self.at + 1, self.text[self.at] == '"'
         end = (self.text + "\n").index("\n", start)
         for at in range(start, end):
-            if self.text[at] in quotes and self.text[at + 1 : end].strip()[:1] in _AFTER_A_TEXT:
+            if self.text[at] in quotes and (
+                self.text[at + 1 : end].strip()[:1] in _AFTER_A_TEXT
+                or (not alone and _NEXT_TEXT.match(self.text, at + 1))
+            ):
                 content, self.at = self.text[start:at], at + 1
                 break
         else:

@@ -19,6 +19,7 @@ _TITLE = regex(
     r"(?:计票[表单]|录入表|登记表|统计表)?(?:[(（]应选\w{1,4}[)）])?(?:\s*[(（]第?\w小?组[)）])?"
 )
 _CONGRESS = regex(r"^\w*(?:镇|乡|街道|大会|党代会|届)(?=[党纪])")
+_IN_FULL = regex(r"^(?:中共|中国共产党)\w{0,24}?(纪律检查)?委员会委员")
 _OF_THE_KIND = regex("(选票|选举)?(类别|种类|类型)|票[种别]")
 _LONGEST = 40  # characters
 _TITLE_ROWS = 3
@@ -54,6 +55,7 @@ def office_in(title: str) -> str:
 def office_above(grid: Grid) -> str:
     """Return the office that the title of a sheet names (样板镇纪委委员选举计票表); "" where it names none or both."""
     texts = [text for row in range(min(_TITLE_ROWS, grid.rows)) for text in grid.row_texts(row) if "委" in text]
+    texts = [_IN_FULL.sub(lambda full: "纪委委员" if full[1] else "党委委员", text) for text in texts]
     named = {office_in(text).removesuffix("委员") for text in texts if not text.strip().endswith("委")} - {""}
     return f"{min(named)}委员" if len(named) == len(committees_in(" ".join(texts))) == 1 else ""
 

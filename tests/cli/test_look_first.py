@@ -42,7 +42,7 @@ def test_several_kinds_that_each_decide_are_one_sentence(tmp_path: Path) -> None
     ballots[10:10], ballots[30:30] = ["○○○××"] * 2, ["○○○_×"] * 2
     a_workbook(tmp_path / "b.xlsx", {"党委委员": ballot_rows(ballots, HEADER)})
     [line] = re.findall("先看这几张.*", tally("count", "b.xlsx", "--seats", 4, cwd=tmp_path).out)
-    assert re.search("票号11—12，每格都有符号，却少选了一人；.*票号31—32，只有一格弃权；要是录错了，关系到何秋分", line)
+    assert re.search("票号11—12，没有一格弃权，却少选了一人；.*票号31—32，只有一格弃权；要是录错了，关系到何秋分", line)
 
 
 def test_of_many_ballots_a_handful_is_named(tmp_path: Path) -> None:

@@ -20,7 +20,7 @@ def test_ballots_with_a_cross_too_many(tmp_path: Path, trial: bool, slips: int) 
     folder = tmp_path if trial else a_folder(tmp_path, names=NAMES, seats=7, present=120)
     a_workbook(folder / "ballots.xlsx", {"党委委员": rows(typed)})
     shown = tally("count", "ballots.xlsx", *["--seats=7"] * trial, cwd=folder).out
-    assert (f"票号{'、'.join(str(at + 1) for at in slipped)}，每格都有符号" in shown) == (slips == 3)
+    assert (f"票号{'、'.join(str(at + 1) for at in slipped)}，没有一格弃权" in shown) == (slips == 3)
 
 
 @pytest.mark.parametrize(("doubled", "asked"), [(5, True), (7, True), (4, False)])

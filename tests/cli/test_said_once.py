@@ -58,3 +58,11 @@ def test_one_team_types_another_sign(tmp_path: Path) -> None:
     files = sorted(tmp_path.glob("第*"))
     said, whole = (tally("count", *files, *more, cwd=tmp_path).err for more in ((), ("--verbose",)))
     assert ("注意 T681" in said, "\n注意 T880" in said, "\n注意 T880" in whole) == (True, False, True)
+
+
+def test_a_trial_that_is_refused_speaks_of_no_election_file(tmp_path: Path) -> None:
+    ours = [("票号", *NAMES, "合计"), (1, *"○○○×", 7), (2, *"○○×○", 2), (3, *"○×○○", 1)]
+    theirs = ballot_rows(["○○×"] * 10, ("票号", "戊五", "己六", "庚七"))
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": ours, "纪委委员": theirs})
+    run = tally("count", "b.xlsx", "--seats", "3,2", cwd=tmp_path)
+    assert (run.status, "election.toml" in run.err) == (1, False), run.err

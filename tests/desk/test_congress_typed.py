@@ -49,4 +49,4 @@ def test_a_close_result_typed_once_says_which_papers_to_look_at(
     page.get_by_role("button", name="计票").click()
     page.get_by_text("核验码").wait_for()
     shown = page.inner_text("main")
-    assert ("差得很少" in shown, "票号6，每格都有符号" in shown) == (not twice, not twice)
+    assert ("差得很少" in shown, "票号6，没有一格弃权" in shown) == (not twice, not twice)

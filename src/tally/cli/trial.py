@@ -18,7 +18,7 @@ from tally.cli.typed_option import as_crosses, options_in
 from tally.domain.ballot import VoidReason
 from tally.domain.command_line import argument
 from tally.domain.message import say
-from tally.domain.problem import Problem, Problems, error, refuse, warning
+from tally.domain.problem import Problem, Problems, Severity, error, refuse, warning
 
 if TYPE_CHECKING:
     from tally.ballots.inspection.contests_seen import ContestSeen
@@ -83,7 +83,11 @@ def try_count(
             canvass, record = count_election(election, paths, second, engine=engine, watch=watch)
     except Problems as refused:  # too few candidates stop no trial, and nobody has given leave
         left = (_of_the_headings(one, paths[0]) for one in refused.problems if one.code != "T403")
-        left = (_of_the_office(one, paths[0]) for one in left)
+        left = (
+            _of_the_office(one, paths[0])
+            for one in left
+            if one.severity is Severity.ERROR or not is_of_a_folder(one.code, one.place)
+        )
         raise Problems(_without_a_folder(one, line) for one in left) from None
     strange = [
         one for seen in found.contests for one in unlike_names(seen.candidates, [paths[0]] * len(seen.candidates))

@@ -54,7 +54,10 @@ def _which_to_leave(election: Election, parts: Parts, copy: Copy) -> Message | N
             smaller=smaller,
         )
         sheet = larger.replace(" › ", "#")
-        return say("{leave}。是合并表、要只计它的，写 {sheet}", leave=leave, sheet=sheet) if sheet != larger else leave
+        named = say(
+            "{leave}。是合并表、要只计它的，写 {sheet}，别的选票的工作表也照这样写在后面", leave=leave, sheet=sheet
+        )
+        return named if sheet != larger else leave
     if spare and few == many and 10 * copy.alike > 9 * few:
         return say("同一摞票只计改好的那一份，另一份移走；是另一个人录的，写在 --second 后面核对")
     return None

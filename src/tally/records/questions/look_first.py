@@ -44,7 +44,7 @@ _TOLD_APART = 2  # kinds
 _EACH_ITS_OWN = say("各有各的反常，单看哪一种都不改变结果")
 _KINDS = {  # what such ballots are, and which slip looks the same
     Why.OVERVOTED: (say("多选了一人，按无效票计"), None),
-    Why.UNDERVOTED: (say("每格都有符号，却少选了一人"), None),
+    Why.UNDERVOTED: (say("没有一格弃权，却少选了一人"), None),
     Why.GAP: (say("只有一格弃权"), say("漏录一格、整行错了一列")),
     Why.CONTRARY: (say("不赞成的人数正好是应选名额"), say("符号录反了")),
     Why.UNFILLED: (say("没有选满"), say("少录了几格、几个姓名")),

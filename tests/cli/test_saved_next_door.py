@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 import os
+import zipfile
 from pathlib import Path
+from random import Random
 
 import pytest
 
 from building import NAMES, TEN, a_folder, a_whole_folder, a_workbook, ballot_rows
 from running import tally
+from tally.sheets.small_files import is_small
 from voting import NAMES as NINE
 from voting import an_election_folder, vote
 
@@ -57,3 +60,36 @@ def test_one_committee_by_teams_and_the_other_whole(teams: tuple[str, str], tmp_
     a_workbook(tmp_path / "b.xlsx", sheets | {"纪委委员": ballot_rows(["○○×"] * 10, ("票号", *NINE[:3]))})
     run = tally("count", "b.xlsx", "--json", cwd=tmp_path)
     assert [who["approve"] for who in run.json["contests"][0]["candidates"]] == [9, 10, 7, 3]
+
+
+def with_a_photograph(path: Path) -> None:
+    with zipfile.ZipFile(path, "a") as package:
+        package.writestr("xl/media/image1.jpeg", Random(1).randbytes(600_000))
+
+
+@pytest.mark.parametrize("in_a_folder", [False, True])
+def test_a_photograph_pasted_into_the_corrected_copy(in_a_folder: bool, tmp_path: Path) -> None:
+    if in_a_folder:
+        a_folder(tmp_path)
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": ballot_rows(TEN)})
+    with_a_photograph(mended := a_workbook(tmp_path / "选票录入最终.xlsx", {"党委委员": ballot_rows(MENDED)}))
+    later(mended)
+    said = tally("count", "b.xlsx", *(() if in_a_folder else ("--seats", "3")), cwd=tmp_path).err
+    assert "选票录入最终.xlsx" in said.partition("T873")[2]
+
+
+def test_cells_make_a_workbook_large_whatever_they_are_called(tmp_path: Path) -> None:
+    path = a_workbook(tmp_path / "b.xlsx", {"党委委员": ballot_rows(TEN)})
+    with zipfile.ZipFile(path, "a") as package:
+        package.writestr("xl/media/sheet2.xml", Random(1).randbytes(600_000))
+    (other := tmp_path / "b.xls").write_bytes(bytes(600_000))
+    assert (is_small(path), is_small(other)) == (False, False)
+
+
+def test_init_knows_the_committees_by_their_full_names(tmp_path: Path) -> None:
+    ours = [("中共样板镇第五届委员会委员选票",), *ballot_rows(TEN[:9], ("票号", *NAMES))]
+    theirs = [("中国共产党样板镇纪律检查委员会委员选票",), *ballot_rows(["○○×"] * 9, ("票号", *NINE[:3]))]
+    a_workbook(tmp_path / "b.xlsx", {"Sheet1": theirs, "Sheet2": ours})
+    tally("init", "镇", "--from", "b.xlsx", "--seats", "2,3", "--present", "9", cwd=tmp_path)
+    contests = tally("count", "b.xlsx", "--json", cwd=tmp_path / "镇").json["contests"]
+    assert [(one["office"], one["kind"]) for one in contests] == [("纪委委员", "JW"), ("党委委员", "DW")]

@@ -24,11 +24,12 @@ from tally.records.beside.other_files import called_corrections
 from tally.records.beside.recorded_count import MOST_FILES, UNREAD
 from tally.records.beside.tables import has_marks_under_names
 from tally.records.beside.unused_ballots import MOST_BALLOTS, MOST_BESIDE
-from tally.records.beside.workbooks import MOST_BYTES, too_wide
+from tally.records.beside.workbooks import too_wide
 from tally.records.count_election import count_election
 from tally.records.lying_about import TEXTS, put_by_people, rooms, unread_texts
 from tally.records.questions.not_on_the_ballot import added_last, empty_columns, hardly_chosen, not_printed
 from tally.records.vote_chain import seen_from
+from tally.sheets.small_files import is_small
 from tally.sheets.workbook import open_workbook
 
 _TAKE_IT_ALONG = say("是这次选举的，放进选举目录，计票时就会核对；用不着的，不用管")
@@ -110,7 +111,7 @@ def _not_compared(trial: Election) -> Iterator[Problem]:
     """Yield the notes and the other entries that lie about, where there is no count to hold them against."""
     yield from (one for one in unread_texts(trial, (), list) if one.code == "T889")
     books = sorted(put_by_people(trial.folder, rooms(trial.folder), SHEETS))[:MOST_BESIDE]
-    small = [path for path in books if path.stat().st_size <= MOST_BYTES]
+    small = [path for path in books if is_small(path)]
     wide = too_wide(small)
     for path in (path for path in small if path not in wide):
         with suppress(Problems, OSError):

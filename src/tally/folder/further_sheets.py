@@ -18,11 +18,11 @@ from tally.folder.leaving_words import A_VERDICT, BEHIND_A_NAME, OF_A_LIFE, ROUN
 from tally.folder.roster import ROSTER
 from tally.folder.team import DEPUTIES_SHEET, TEAM_SHEET
 from tally.names.titles import is_likely_name
+from tally.sheets.small_files import is_small
 from tally.sheets.table import Table
 from tally.sheets.workbook import open_workbook
 
 _SHEETS, ROWS, COLUMNS = 12, 300, 64  # looked at
-_SMALL = 1 << 18  # bytes of a workbook in which every sheet is read
 _FEW = 2  # people
 PRIVATE = regex("体检|健康|病|处分|廉政|违纪|信访|举报|立案|留置")  # in what a sheet or a file is called
 _OF_ANOTHER_VOTE = regex("[党纪]工?委委员|([党纪]委)?副?书记")  # sheets
@@ -83,9 +83,9 @@ def _tables(election: Election, name: str, *wanted: str) -> tuple[Table, ...]:
 
 
 @lru_cache(maxsize=4)  # one command asks several times; the desk asks again when the file has changed
-def _read(path: Path, name: str, wanted: tuple[str, ...], size: int, _saved: int) -> tuple[Table, ...]:
-    book, tables = open_workbook(path, name), []
-    for sheet in (one for one in book.sheet_names[:_SHEETS] if size <= _SMALL or one in wanted or leaving(one)):
+def _read(path: Path, name: str, wanted: tuple[str, ...], _size: int, _saved: int) -> tuple[Table, ...]:
+    book, tables, small = open_workbook(path, name), [], is_small(path)
+    for sheet in (one for one in book.sheet_names[:_SHEETS] if small or one in wanted or leaving(one)):
         with suppress(Problems):  # one that is no list must not hide the next
             tables.append(book.table(sheet))
     return tuple(table for table in tables if table.visible)

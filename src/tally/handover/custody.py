@@ -18,7 +18,6 @@ from tally.domain.regex import regex
 from tally.double_entry.settlement_sheet import SHEET
 from tally.records import journal
 from tally.records.beside.other_results import elects_others
-from tally.records.beside.workbooks import MOST_BYTES
 from tally.records.compared_files import FILE as COMPARED
 from tally.records.compared_files import files_of
 from tally.records.loose_texts import text_of
@@ -28,6 +27,7 @@ from tally.records.seal import files_beside, made_files
 from tally.records.sealed.printed_values import replaced_codes
 from tally.records.store import FILE, REPLACED, read_record
 from tally.records.vote_chain import seen_from
+from tally.sheets.small_files import MOST_BYTES
 from tally.sheets.workbook import open_workbook
 
 _A_HASH, _A_CODE = regex("[0-9a-f]{64}"), regex("核验码：?((?:[0-9A-Z]{4}-){3}[0-9A-Z]{4})")

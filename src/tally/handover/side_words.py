@@ -17,8 +17,8 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, info
 from tally.handover.counted_books import further_sheets
 from tally.handover.free_words import letters, voted_on
-from tally.records.beside.workbooks import MOST_BYTES
 from tally.sheets.shown.appearance import WORKBOOKS
+from tally.sheets.small_files import MOST_BYTES
 from tally.sheets.workbook import open_workbook
 
 _OF_A_RESULT = r"^[当落]选$|(号|\d票)[当落入]选"

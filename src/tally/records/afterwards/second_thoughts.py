@@ -38,7 +38,6 @@ from tally.records.beside.saved_early import saved_early
 from tally.records.beside.superseded import superseded
 from tally.records.beside.unread_rules import later_settings, unread_rules
 from tally.records.beside.unused_ballots import MOST_BALLOTS, other_ballots, piles_of
-from tally.records.beside.workbooks import MOST_BYTES
 from tally.records.beside.written_tables import corrected_in_tables
 from tally.records.lying_about import unread_texts
 from tally.records.printed.paper_index import said_before
@@ -51,6 +50,7 @@ from tally.records.store import outside
 from tally.records.unfinished_settings import is_from_rows, unfinished_settings, without_effect
 from tally.records.vote_chain import OUT
 from tally.sheets.paths import SheetPath
+from tally.sheets.small_files import is_small
 from tally.sheets.workbook import open_workbook
 
 
@@ -185,7 +185,7 @@ def _sheets_passed_over(election: Election, record: Mapping[str, Any]) -> list[P
     others: dict[str, SheetPath] = {}
     for file in sorted({file for file, _ in named}):
         with suppress(Problems, OSError):
-            if (path := election.folder / file).stat().st_size <= MOST_BYTES:
+            if is_small(path := election.folder / file):
                 sheets = [one for one in open_workbook(path, file).sheet_names if (file, one) not in named]
                 others |= {place(file, sheet): SheetPath(path, sheet) for sheet in sheets[:MOST_FILES]}
     return [one for one in other_ballots(record, election, others) if one.code != "T873" or "names" in one.found.values]

@@ -20,7 +20,8 @@ from tally.names.normalise import name_key
 from tally.records.beside.lives import barred_in_lives
 from tally.records.beside.other_candidates import A_LIST, notes_in
 from tally.records.beside.recorded_count import MOST_FILES
-from tally.records.beside.workbooks import MOST_BYTES, too_wide
+from tally.records.beside.workbooks import too_wide
+from tally.sheets.small_files import is_small
 from tally.sheets.table import Table
 from tally.sheets.workbook import open_workbook
 
@@ -77,7 +78,7 @@ def _in_lists(election: Election, people: Collection[str]) -> _Bars:
     others = sorted(path for path in election.folder.glob("[!~.]*") if _OF_PEOPLE.fullmatch(path.name))
     for path in sorted({*own, *others[:MOST_FILES]}.difference(too_wide(others[:MOST_FILES]))):
         with suppress(Problems, OSError):
-            if path.is_file() and path.stat().st_size <= MOST_BYTES:
+            if path.is_file() and is_small(path):
                 book = open_workbook(path, path.name)
                 asked = {*people} - {*(election.roster or ())} if path.name == ROSTER else people  # `mentions` has them
                 lives = path in own or path.name == ROSTER or A_LIST.fullmatch(path.name) is not None

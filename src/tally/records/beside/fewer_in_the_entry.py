@@ -20,11 +20,11 @@ from tally.names.normalise import name_key
 from tally.records.beside.other_candidates import stands_no_longer
 from tally.rules.book import RuleBook
 from tally.rules.candidate_surplus import Surplus, contest_surplus, still_standing
+from tally.sheets.small_files import is_small
 from tally.sheets.table import Flaw, Table
 from tally.sheets.workbook import open_workbook
 
 _FILE = "ballots.xlsx"
-_SMALL = 1 << 18  # bytes
 _SHEETS, _ROWS = 8, 8  # looked into
 _NOTE, _BARE = 200, 4  # characters of a note, and of one that has no room for a name
 _NUMBERS = frozenset({"票号", "序号", "编号"})
@@ -34,7 +34,7 @@ def fewer_in_the_entry(election: Election, book: RuleBook) -> Iterator[Problem]:
     """Warn where a margin which holds would not by ballots.xlsx: its headings lack candidates (T894), or it notes that
     they have left (T885); and where a title above the headings has other seats (T878)."""
     with suppress(Problems, OSError):
-        if (path := election.folder / _FILE).stat().st_size <= _SMALL:
+        if is_small(path := election.folder / _FILE):
             workbook = open_workbook(path, _FILE)
             tables = [*map(workbook.table, workbook.sheet_names[:_SHEETS])]
             notes = [note for table in tables for note in _on_leaving(table)]

@@ -16,8 +16,9 @@ from tally.domain.problem import Problem, Problems, warning
 from tally.folder.roster import ROSTER
 from tally.records.beside.recorded_count import MOST_FILES
 from tally.records.beside.tables import Piles, in_a_table
-from tally.records.beside.workbooks import MOST_BYTES, too_wide
+from tally.records.beside.workbooks import too_wide
 from tally.sheets.grid import Grid
+from tally.sheets.small_files import is_small
 from tally.sheets.workbook import open_workbook
 
 
@@ -25,7 +26,7 @@ def in_the_roster(election: Election, ruled: Collection[str], counted: Piles) ->
     """Warn, once a sheet, of other numbers of people or ballots (T857), and of what a further sheet says of ballots."""
     path = election.folder / ROSTER
     with suppress(Problems, OSError):
-        if path.stat().st_size <= MOST_BYTES and not too_wide([path]) and not election.previous:
+        if is_small(path) and not too_wide([path]) and not election.previous:
             book = open_workbook(path, ROSTER)
             for at, grid in enumerate(map(book.grid, book.sheet_names[:MOST_FILES])):
                 stated = other_statements([grid], counted(), election) if may_state(grid) else ()

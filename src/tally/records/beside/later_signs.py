@@ -19,13 +19,13 @@ from tally.domain.problem import Problem, Problems, warning
 from tally.records.beside.later_work import COPYING
 from tally.records.beside.recorded_count import MOST_FILES
 from tally.records.beside.unused_ballots import as_counted, piles_of
-from tally.records.beside.workbooks import MOST_BYTES
 from tally.records.journal import sha256
 from tally.records.lying_about import TEXTS, put_by_people, rooms, unread_texts
 from tally.records.printed.paper_index import known_papers
 from tally.records.store import FILE, as_typed, leads_out
 from tally.records.vote_chain import OUT, seen_from
 from tally.sheets.paths import SheetPath
+from tally.sheets.small_files import MOST_BYTES
 
 _PARTIALS = "*partial*.json"
 _OF_LOOKS_AND_NAMES = ("T279", "T877", "T882")

@@ -27,13 +27,13 @@ from tally.records import journal
 from tally.records.beside.no_entry import bears, is_no_entry
 from tally.records.beside.only_saved import is_as_compared
 from tally.records.beside.unused_ballots import MOST_BESIDE, NO_BALLOTS
-from tally.records.beside.workbooks import MOST_BYTES
 from tally.records.lying_about import rooms
 from tally.records.resaved.saved_again import changed_since, shown_digest
 from tally.records.seal import read_manifest
 from tally.records.store import ENTRIES, FILE
 from tally.records.vote_chain import OUT, seen_from
 from tally.sheets.paths import SheetPath
+from tally.sheets.small_files import MOST_BYTES
 
 COPYING = 30  # seconds within which the files of a folder arrive together
 _REMEDY = say("核对哪一份是改好的；要计另一份的，重新计票")

@@ -28,9 +28,9 @@ from tally.folder.roster import ROSTER
 from tally.names.normalise import name_key
 from tally.records.beside.other_candidates import A_LIST, OF_OTHERS, is_against, short_lines
 from tally.records.beside.recorded_count import MOST_FILES
-from tally.records.beside.workbooks import MOST_BYTES
 from tally.records.vote_chain import seen_from
 from tally.sheets.grid import Grid
+from tally.sheets.small_files import is_small
 from tally.sheets.table import Flaw
 from tally.sheets.workbook import open_workbook
 
@@ -73,7 +73,7 @@ def notes_beside(record: Mapping[str, Any], folder: Path, *, outside: bool = Fal
     rosters |= dict.fromkeys([*lists][:MOST_FILES], "candidates")
     for path, role in (rosters | roles).items():
         with suppress(Problems, OSError):
-            if (role in ("candidates", "roster") or path not in roles) and path.stat().st_size <= MOST_BYTES:
+            if (role in ("candidates", "roster") or path not in roles) and is_small(path):
                 yield from _in_a_list(path, elected, record["contests"] if role == "candidates" else ())
 
 
@@ -112,7 +112,7 @@ def notes_left_behind(files: Collection[Path], contests: Sequence[Contest]) -> I
         yield warning("T885", str(path), say("这个文件像是名册，没有复制到选举目录"), remedy)
     for path in [path for path in beside if A_LIST.fullmatch(path.name)][:MOST_FILES]:
         with suppress(Problems, OSError):
-            if path.stat().st_size <= MOST_BYTES and any(_in_a_list(path, names, ())):
+            if is_small(path) and any(_in_a_list(path, names, ())):
                 yield _left_behind(path)
 
 
@@ -135,7 +135,7 @@ def hand_counts_left_behind(files: Collection[Path], contests: Sequence[Contest]
     them (T885)."""
     for path in sorted({path for file in files for path in file.parent.glob("[!~.]*.xls*")} - {*files})[:MOST_FILES]:
         with suppress(Problems, OSError):
-            if path.stat().st_size <= MOST_BYTES:
+            if is_small(path):
                 book = open_workbook(path, str(path))
                 grids = [grid for grid in map(book.grid, book.sheet_names[:MOST_FILES]) if not is_other_list(grid)]
                 noted = (one for grid in grids for contest in contests for one in noted_for_each(grid, contest))

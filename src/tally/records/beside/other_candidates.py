@@ -25,6 +25,7 @@ from tally.records.beside.lives import barred_in_lives
 from tally.rules.candidate_surplus import Surplus, contest_surplus, still_standing, surplus_is_required
 from tally.rules.rulebook import rule_book
 from tally.sheets.annotations import annotates
+from tally.sheets.small_files import is_small
 from tally.sheets.workbook import open_workbook
 
 A_LIST = regex(r"(?i)(?!.*(初步|预备|推荐|预选|旧)).*(候选人|candidate).*\.(xlsx?|et|ods|csv)")
@@ -115,7 +116,7 @@ def lists_beside(
     lists = sorted(path for path in beside if A_LIST.fullmatch(path.name))[:_FILES]
     for path in (*lists, *[path for path, sheets in ballots.items() if sheets and by_position][:_FILES]):
         with suppress(Problems, OSError):
-            if path.stat().st_size <= _SMALL:
+            if is_small(path):
                 book, called = open_workbook(path, str(path)), "" if path in ballots else path.stem
                 for grid in map(book.grid, ballots.get(path, book.sheet_names)[:_FILES]):
                     yield from other_list(grid, election, called) if called else ()
@@ -168,7 +169,7 @@ def _other_lists(election: Election) -> Iterator[tuple[str, set[str]]]:
     people = {name_key(who.name) for contest in election.contests for who in contest.candidates}
     for path in sorted({*own, *others[:_FILES], *perhaps}):
         with suppress(Problems, OSError):
-            if path.stat().st_size > _SMALL:
+            if not is_small(path):
                 continue
             shown = path.relative_to(election.folder).as_posix() if path in perhaps else path.name
             book = open_workbook(path, shown)

@@ -25,12 +25,13 @@ from tally.domain.recorded import Record
 from tally.domain.regex import regex
 from tally.records import journal
 from tally.records.beside.other_candidates import is_against, short_lines
-from tally.records.beside.workbooks import MOST_BYTES, left_with_the_congress, too_wide, workbooks_beside
+from tally.records.beside.workbooks import left_with_the_congress, too_wide, workbooks_beside
 from tally.records.lying_about import TEXTS, misnamed_workbooks, put_by_people, rooms
 from tally.records.printed.paper_index import is_a_paper
 from tally.records.vote_chain import OUT, seen_from
 from tally.sheets.formats.xlsx import Spreadsheet
 from tally.sheets.paths import SheetPath
+from tally.sheets.small_files import is_small
 from tally.sheets.workbook import open_workbook
 
 _KINDS = TEXTS | {".pdf", ".ofd", ".jpg", ".jpeg", ".png", ".heic", ".bmp", ".rtf", ".zip", ".rar", ".7z", ".fods"}
@@ -180,9 +181,9 @@ def _is_empty(path: Path) -> bool:
 
 
 def _is_large(path: Path) -> bool:
-    """Whether a workbook is not looked into for its size; one photograph pasted into it is enough."""
+    """Whether a workbook is not looked into for its size."""
     with suppress(OSError):
-        return path.stat().st_size > MOST_BYTES
+        return not is_small(path)
     return False
 
 

@@ -10,7 +10,7 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
 from tally.records.beside.recorded_count import MOST_FILES
-from tally.records.beside.workbooks import MOST_BYTES
+from tally.sheets.small_files import MOST_BYTES
 
 _EXTENDS = regex(rb"(?m)^(\xef\xbb\xbf)?[ \t]*extends *=")
 _STAGE = regex(rb"(?m)^[ \t]*stage *= *\W+([a-z]+)")

@@ -22,9 +22,9 @@ from tally.records.typed_since import BY_HAND, written
 from tally.records.vote_chain import OUT
 from tally.sheets.formats.stored import StoredWorkbook
 from tally.sheets.formats.xlsx import LARGE_GRID, Spreadsheet
+from tally.sheets.small_files import is_small
 from tally.sheets.workbook import open_workbook
 
-MOST_BYTES = 1 << 18
 LATER = regex("再次投票|另行选举|重新[投选]")
 _OF_FIGURES = regex("计票单|报告单")
 # Votes alone in a file of another name may be a box that came late.
@@ -53,7 +53,7 @@ def workbooks_beside(record: Record, folder: Path, known: Collection[str], *, ou
             # What the desk has put aside was only in its way: nobody has said that it is the worse entry.
             lines = journal.read(folder / OUT) if found and not desks else ()
             before.update(*(line["inputs"].values() for line in lines if line.get("act") == "loaded"))
-        small = (path for path in latest_first(found) if path.stat().st_size <= MOST_BYTES)
+        small = (path for path in latest_first(found) if is_small(path))
         latest = max((path.stat().st_mtime for file in files if (path := folder / file).is_file()), default=inf)
         return [
             path

@@ -42,6 +42,15 @@ def test_a_value_that_no_ballot_depends_on(lines: str, status: int, tmp_path: Pa
     run = count(a_whole_folder(tmp_path, extra=lines))
     assert (run.status, "计票用不到它，当作没有写" in run.err) == (status, status == 0)
     assert status or tally("verify", cwd=tmp_path).status == 0
+    assert "错误 T10" in tally("check", cwd=tmp_path).err
+
+
+def test_a_date_of_the_proposed_team_stops_the_check_and_not_the_count(tmp_path: Path) -> None:
+    team = [("姓名", "职务", "出生年月", "任现职年限"), ("甲一", "党委书记", "八〇年", "三年半")]
+    a_workbook(a_whole_folder(tmp_path) / "roster.xlsx", {"班子": team})
+    run = count(tmp_path)
+    assert (run.status, "注意 T274" in run.err, tally("verify", cwd=tmp_path).status) == (0, True, 0), run.err
+    assert tally("check", "--json", cwd=tmp_path).codes == {"T273", "T274"}
 
 
 def test_no_key_is_proposed_that_would_stand_twice(tmp_path: Path) -> None:

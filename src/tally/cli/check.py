@@ -45,7 +45,7 @@ def command(
     from tally.rules.checks.run import run
     from tally.rules.rulebook import rule_book
 
-    read = read_election(find_election(election))
+    read = read_election(find_election(election), every_fact=True)
     show_beside_lists(console, read)
     console.tell((*read.remarks, *margin_in_doubt(read), *gone_by_the_list(read)))
     book = rule_book(read)

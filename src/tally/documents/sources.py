@@ -53,7 +53,8 @@ def sources(record: Path | None, folder: Path | None, codes: Sequence[str] | Non
 def _as_it_is(folder: Path, codes: Iterable[str]) -> Election:
     """Return the election as its folder has it now. Who will be present is not known when ballots and lists are
     printed, and none of these papers says it."""
-    election = read_election(folder / ELECTION, before_the_vote=BEFORE_THE_VOTE.issuperset(codes))
+    before = BEFORE_THE_VOTE.issuperset(codes)
+    election = read_election(folder / ELECTION, before_the_vote=before, every_fact=before)
     there = election.attendance
     present = there.entitled if there.present is None else there.present
     return replace(election, attendance=replace(there, present=present))

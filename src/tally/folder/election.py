@@ -23,8 +23,9 @@ from tally.folder.election_settings import (
     take_profile,
 )
 from tally.folder.previous import read_pool, read_previous
-from tally.folder.roster import RosterFile, read_roster_file, roster_problems
+from tally.folder.roster import ROSTER, RosterFile, read_roster_file, roster_problems
 from tally.folder.settings_file import SettingsFile
+from tally.folder.team import TEAM_SHEET
 from tally.folder.votes_beside import with_votes_beside
 from tally.names.namesakes import namesakes
 from tally.names.normalise import name_key
@@ -36,19 +37,19 @@ from tally.rules.succession import succession_problems
 from tally.settings.keys import build
 
 FILE = "election.toml"
+_OF_A_CELL = ("T273", "T274", "T275")
 _FOR_PAPERS = regex(r"(officers|unit_facts)\.(?!reference_date)")  # on that day the roster is measured
 
 
-def read_election(path: Path, *, before_the_vote: bool = False) -> Election:
+def read_election(path: Path, *, before_the_vote: bool = False, every_fact: bool = False) -> Election:
     """Read an election file, its candidate workbooks and its roster; `path` is the file. `before_the_vote` nobody knows
-    yet how many will be present.
+    yet how many will be present. What no ballot depends on may be unreadable, unless `every_fact` is wanted.
 
     Raises `Problems` with everything that is wrong in any of them: T10x the file's form, T11x what its values say
     together, T25x–T27x candidates and roster, T40x rules. Where it names no rule book that can be read, the rest is
     looked at all the same.
     """
     file = SettingsFile(path, ElectionFile, "election")
-    file.problems[:] = map(_as_far_as_ballots_go, file.problems)
     data = file.values
     book = _rule_book(file)
     if before_the_vote and "attendance" in data:
@@ -71,7 +72,7 @@ def read_election(path: Path, *, before_the_vote: bool = False) -> Election:
     people = lists.roster.people if lists.roster else None
     if attendance is not None:
         file.problems += roster_problems(lists.roster, attendance)
-    remarks = refuse(file.problems)
+    remarks = refuse(file.problems if every_fact else map(_as_far_as_ballots_go, file.problems))
     if book is None or attendance is None or method is None:
         raise Problems(file.problems)
     return build(
@@ -99,8 +100,9 @@ def read_election(path: Path, *, before_the_vote: bool = False) -> Election:
 
 def _as_far_as_ballots_go(problem: Problem) -> Problem:
     """Make a warning of a value that cannot be read and that no ballot depends on: it is taken for not written."""
-    key = problem.place.partition(" › ")[2]
-    if problem.code not in ("T105", "T106", "T107") or not _FOR_PAPERS.match(key):
+    a_setting = problem.code in ("T105", "T106", "T107") and _FOR_PAPERS.match(problem.place.partition(" › ")[2])
+    of_the_team = problem.place.startswith(f"{place(ROSTER, TEAM_SHEET)} › ") and problem.code in _OF_A_CELL
+    if problem.severity is not Severity.ERROR or not (a_setting or of_the_team):
         return problem
     found = say("{found}；计票用不到它，当作没有写", found=problem.found)
     return replace(problem, severity=Severity.WARNING, found=found)

@@ -257,7 +257,8 @@ def read_roster_file(
     reader.problems += deputies[1] if deputies is not None else ()
     if roster is not None or deputies is not None:  # the team is looked at by checks alone; no count depends on it
         inputs.append(InputFile("roster", ROSTER, workbook.sha256))
-    return RosterFile(roster, (team.members or None) if team else None, deputies[0] if deputies else None)
+    members = team.members if team and not errors_among(team.problems) else ()
+    return RosterFile(roster, members or None, deputies[0] if deputies else None)
 
 
 def roster_problems(roster: Roster | None, attendance: Attendance) -> list[Problem]:

@@ -22,7 +22,7 @@ from tally.counting.seen_numbers import doubles
 from tally.domain.count import AnyPile
 from tally.domain.election import Contest, Election
 from tally.domain.message import say
-from tally.domain.problem import Problem, Problems, info, warning
+from tally.domain.problem import Problem, Problems, info, place, warning
 from tally.domain.recorded import Record
 from tally.domain.regex import regex
 from tally.folder.election import FILE as ELECTION
@@ -215,7 +215,7 @@ class _Count(RecordedCount):
             said = [problem for kept, piles in valid for problem in self._of_contest(kept, piles, shown)]
             whole = any(is_whole(total_of(kept, piles), kept) for kept, piles in valid)  # counted with its rulings
             decides = any("names" in one.found.values for one in said)  # then its name need not speak for it
-            said += (one for one in self._of_its_notes(other) if not (decides and one.place == shown))
+            said += (one for one in self._of_its_notes(other, shown) if not (decides and one.place == shown))
             yield from said or (() if whole else self._of_other_rulings(other, shown))
         elif any(holds_rulings(sheet.sheet) and len(sheet.rows) > 1 for sheet in other.sheets):
             if self.away:
@@ -240,13 +240,14 @@ class _Count(RecordedCount):
 
                 self._figures += () if is_no_entry(path, refused=False) else noted
 
-    def _of_its_notes(self, other: Counted) -> Iterator[Problem]:
+    def _of_its_notes(self, other: Counted, shown: str) -> Iterator[Problem]:
         """Warn of an entry that has words or colours against its marks, which the files counted have not."""
         noted = [one for one in other.problems if one.code in _AGAINST_THE_MARKS or self._sets_aside(one, other)]
         known = {(one.code, str(one.found)) for one in self.counted.problems} if noted and not self.away else set()
         for one in [one for one in noted if (one.code, str(one.found)) not in known and not self.away][:1]:
             found = say("这一份没有用到，里面却有所计的那一份没有的：{found}", found=one.found)
-            yield warning("T873", one.place, found, REMEDY)
+            within = one.place.partition(" › ")[2]  # a file outside the folder may be called like the one counted
+            yield warning("T873", place(shown, within), found, REMEDY)
 
     def _sets_aside(self, said: Problem, other: Counted) -> bool:
         """Whether copies of counted ballots are called the void or doubtful ones (T877), and not all were ruled on."""

@@ -76,6 +76,7 @@ def command(
     from tally.handover.election_papers import note_papers_before, print_election_papers
     from tally.records.afterwards.after_the_count import ballots_changed, replaced_since, warned_of_ballots
     from tally.records.originals import keep_late
+    from tally.records.printed.edited_papers import keep_edited
     from tally.records.printed.paper_index import note_papers, statements
     from tally.records.vote_chain import outdated_problems
 
@@ -114,7 +115,9 @@ def command(
             drawn += pictures(content, drawings, console.translate, own)
     console.tell([*_ballots_of_several_pages(printed)])
     papers = [*(file for paper in printed for file in paper.files), *drawn]
+    edited = keep_edited((name for name, _ in papers), directory)
     write_papers(papers, directory)
+    console.tell(edited)
     if directory == out_folder:
         for early in (paper for paper in printed if not paper.check_code):
             note_papers(directory, early.files, "", statements(found[0][0], early.kind.code, early.contest))

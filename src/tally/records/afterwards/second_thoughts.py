@@ -40,6 +40,7 @@ from tally.records.beside.unread_rules import later_settings, unread_rules
 from tally.records.beside.unused_ballots import MOST_BALLOTS, other_ballots, piles_of
 from tally.records.beside.written_tables import corrected_in_tables
 from tally.records.lying_about import unread_texts
+from tally.records.printed.edited_papers import results_edited
 from tally.records.printed.paper_index import said_before
 from tally.records.questions.about_the_elected import about_the_elected
 from tally.records.questions.numbered_twice import numbered_twice
@@ -83,7 +84,7 @@ def second_thoughts(
     if trial:
         problems += taken_into_a_folder(files)
     else:
-        problems += (*overfull_boxes(record), *corrected_in_tables(election.folder))
+        problems += (*overfull_boxes(record), *corrected_in_tables(election.folder), *results_edited(election.folder))
         problems += other_settings(said_before(election.folder / OUT), record)
         unfinished = [*unfinished_settings(election, record)]
         # These say better what is wrong with their lines.

@@ -1,0 +1,65 @@
+"""Figures corrected in a paper instead of the entry: the count says so, and printing again loses nothing."""
+
+from __future__ import annotations
+
+import os
+from pathlib import Path
+
+import pytest
+from docx import Document
+from openpyxl import load_workbook
+
+from building import TEN, a_whole_folder, a_workbook, ballot_rows
+from running import tally
+
+
+@pytest.mark.parametrize("edited", [False, True])
+def test_a_tally_sheet_corrected_in_place(edited: bool, tmp_path: Path) -> None:
+    report = ("report", "--only", "D10", "--format", "xlsx")
+    tally("count", "ballots.xlsx", cwd=a_whole_folder(tmp_path))
+    tally(*report, cwd=tmp_path)
+    (paper,) = (tmp_path / "out").glob("D10*.xlsx")
+    if edited:
+        book = load_workbook(paper)
+        next(cell for row in book.worksheets[0].rows for cell in row if cell.value == 7).value = 2
+        book.save(paper)
+    theirs = paper.read_bytes()
+    assert (f"T889  out/{paper.name}" in tally("count", "ballots.xlsx", cwd=tmp_path).err) == edited
+    assert ("留在 改过的文书/" in tally(*report, cwd=tmp_path).err) == edited
+    assert [path.read_bytes() for path in tmp_path.glob("改过的文书/*")] == [theirs] * edited
+    assert "T889" not in tally("count", "ballots.xlsx", cwd=tmp_path).err
+    runs = [tally(command, cwd=tmp_path) for command in ("seal", "verify")]
+    assert [run.status for run in runs] == [0, 0], runs[0].err
+
+
+def test_a_note_in_the_original_is_not_placed_in_the_copy(tmp_path: Path) -> None:
+    folder = a_whole_folder(tmp_path / "样板镇")
+    noted = [[*TEN[0], "", "", "", "废票"], *TEN[1:]]
+    original = a_workbook(tmp_path / "ballots.xlsx", {"党委委员": ballot_rows(noted)})
+    os.utime(original, (original.stat().st_mtime + 60,) * 2)
+    assert "T873  ../ballots.xlsx › 党委委员 › I2" in tally("count", "ballots.xlsx", cwd=folder).err
+
+
+@pytest.mark.parametrize("edited", [False, True])
+@pytest.mark.parametrize(
+    ("code", "saved_as"), [("KIT", "out/{}.docx"), ("D10", "{}-复点.docx"), ("D11", "签字/{}.docx")]
+)
+def test_figures_filled_in_with_a_word_processor(code: str, saved_as: str, edited: bool, tmp_path: Path) -> None:
+    tally("count", "ballots.xlsx", cwd=a_whole_folder(tmp_path))
+    tally("report", "--only", code, "--format", "docx", cwd=tmp_path)
+    (paper,) = (tmp_path / "out").glob(f"{code}*.docx")
+    (theirs := tmp_path / saved_as.format(paper.stem)).parent.mkdir(exist_ok=True)
+    theirs.write_bytes(paper.read_bytes())
+    if edited:
+        document = Document(str(theirs))
+        document.tables[-1].rows[-1].cells[-1].text = "2"
+        document.save(str(theirs))
+    said = tally("count", "ballots.xlsx", cwd=tmp_path).err
+    assert (f"T889  {saved_as.format(paper.stem)}" in said) == edited, said
+
+
+def test_papers_printed_into_another_folder_are_the_program_s(tmp_path: Path) -> None:
+    tally("count", "ballots.xlsx", cwd=a_whole_folder(tmp_path))
+    tally("report", "--only", "D10", "--format", "txt", cwd=tmp_path)
+    tally("report", "--only", "D11", "--format", "docx", "--out", "打印", cwd=tmp_path)
+    assert "T889" not in tally("count", "ballots.xlsx", cwd=tmp_path).err

@@ -75,8 +75,8 @@ def command(
     from tally.folder.location import find_election
     from tally.handover.election_papers import note_papers_before, print_election_papers
     from tally.records.afterwards.after_the_count import ballots_changed, replaced_since, warned_of_ballots
+    from tally.records.beside.edited_papers import keep_edited
     from tally.records.originals import keep_late
-    from tally.records.printed.edited_papers import keep_edited
     from tally.records.printed.paper_index import note_papers, statements
     from tally.records.vote_chain import outdated_problems
 

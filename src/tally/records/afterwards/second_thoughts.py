@@ -28,6 +28,7 @@ from tally.names.normalise import name_key
 from tally.records.afterwards.said_when_made import said_when_made
 from tally.records.afterwards.short_columns import asked_as_sheets
 from tally.records.beside.barred_elsewhere import barred_elsewhere
+from tally.records.beside.edited_papers import results_edited
 from tally.records.beside.held_before import held_before
 from tally.records.beside.notes import notes_beside
 from tally.records.beside.other_candidates import margin_in_doubt
@@ -40,7 +41,6 @@ from tally.records.beside.unread_rules import later_settings, unread_rules
 from tally.records.beside.unused_ballots import MOST_BALLOTS, other_ballots, piles_of
 from tally.records.beside.written_tables import corrected_in_tables
 from tally.records.lying_about import unread_texts
-from tally.records.printed.edited_papers import results_edited
 from tally.records.printed.paper_index import said_before
 from tally.records.questions.about_the_elected import about_the_elected
 from tally.records.questions.numbered_twice import numbered_twice

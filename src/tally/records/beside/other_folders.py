@@ -9,6 +9,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 from filecmp import cmp
 from functools import cache
+from itertools import chain, islice
 from pathlib import Path
 from typing import Any
 
@@ -24,7 +25,7 @@ from tally.records import journal
 from tally.records.beside.other_results import elects_others
 from tally.records.store import FILE as RECORD
 from tally.records.store import parse_record
-from tally.records.vote_chain import OUT
+from tally.records.vote_chain import OUT, seen_from
 
 _FOLDERS = 16  # a trial may be run on somebody's desktop
 _WHICH = say("核对哪一份是改好的；要计另一份的，重新计票")
@@ -63,7 +64,7 @@ def _is_apart(home: Path, own: Path) -> bool:
 
 def copies_beside(election: Election, record: Mapping[str, Any]) -> Iterator[Problem]:
     """Warn of what was changed later in a copy of the folder that lies next to it, 柳溪镇 - 副本, or else of a later
-    count there that elects others (T873)."""
+    count there that elects others (T873); so of a copy that was brought into the folder, whatever it is called."""
     names = dict.fromkeys((*(file["path"] for file in record["inputs"] if file["path"][:3] != "../"), RULINGS, ROSTER))
     counted = {file["sha256"] for file in record["inputs"] if file["role"] == "ballots"}
     with suppress(OSError):
@@ -73,16 +74,35 @@ def copies_beside(election: Election, record: Mapping[str, Any]) -> Iterator[Pro
             later = (name for name in names if _is_later(home / name, own / name))
             later = (name for name in later if journal.sha256(home / name) not in counted)  # at a counting place
             said = [warning("T873", f"../{home.name}/{name}", found, _WHICH) for name in later]
-            yield from said or _counted_later(home, [own / name for name in names], record)
+            yield from said or _counted_there(home, own, [own / name for name in names], record)
+        for home in _brought_in(own):
+            shown, found = home.relative_to(own) / RULINGS, say("与计票所用的选举目录里的不同，没有读入")
+            ruled = _content(home / RULINGS) not in (None, _content(own / RULINGS)) and _is_same(home, own)
+            said = [warning("T873", shown.as_posix(), found, _WHICH)] if ruled else []
+            yield from [*_counted_there(home, own, [own / name for name in names], record)] or said
 
 
-def _counted_later(home: Path, inputs: Iterable[Path], record: Mapping[str, Any]) -> Iterator[Problem]:
-    """Copying from a memory stick gives all files the same time; a count that was made there has its own."""
+def _brought_in(own: Path) -> list[Path]:
+    """Return the election folders one or two steps inside another, but for the votes that follow it."""
+    settings = chain(own.glob(f"*/{FILE}"), own.glob(f"*/*/{FILE}"))
+    homes = (path.parent for path in islice(settings, _FOLDERS))
+    return sorted(home for home in homes if home.relative_to(own).parts[0] not in (OUT, "next"))
+
+
+def _is_same(home: Path, own: Path) -> bool:
+    return _content(home / FILE) == _content(own / FILE)
+
+
+def _counted_there(home: Path, own: Path, inputs: Iterable[Path], record: Mapping[str, Any]) -> Iterator[Problem]:
+    """Warn of a count in a copy that is the later one, or that was never made here: an old backup has one of ours.
+    Copying from a memory stick gives all files the same time, and two laptops' clocks differ."""
     with suppress(Problems, OSError):
-        if all(_is_later(home / OUT / RECORD, file) for file in inputs):
-            other = parse_record(home / OUT / RECORD)[0]
-            if other["election"] == record["election"]:
-                yield from elects_others(record, other, f"../{home.name}")
+        other = parse_record(home / OUT / RECORD)[0]
+        later = all(_is_later(home / OUT / RECORD, file) for file in inputs)
+        if other["election"] == record["election"] and (
+            later or not journal.counted_by(own / OUT, other["check_code"])
+        ):
+            yield from elects_others(record, other, seen_from(home, own))
 
 
 def _is_a_copy(name: str, own: Path) -> bool:

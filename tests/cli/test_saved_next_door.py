@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 import os
+import shutil
 import zipfile
 from pathlib import Path
 from random import Random
 
 import pytest
+from openpyxl import load_workbook
 
 from building import NAMES, TEN, a_folder, a_whole_folder, a_workbook, ballot_rows
 from running import tally
@@ -93,3 +95,48 @@ def test_init_knows_the_committees_by_their_full_names(tmp_path: Path) -> None:
     tally("init", "镇", "--from", "b.xlsx", "--seats", "2,3", "--present", "9", cwd=tmp_path)
     contests = tally("count", "b.xlsx", "--json", cwd=tmp_path / "镇").json["contests"]
     assert [(one["office"], one["kind"]) for one in contests] == [("纪委委员", "JW"), ("党委委员", "DW")]
+
+
+@pytest.mark.parametrize("where", ["样板镇/二号电脑", "样板镇/优盘/样板镇", "样板镇 - 副本"])
+@pytest.mark.parametrize("counted", [False, True])
+def test_rulings_made_in_a_second_laptop_s_folder(where: str, counted: bool, tmp_path: Path) -> None:
+    own, theirs = a_whole_folder(tmp_path / "样板镇"), a_whole_folder(tmp_path / where)
+    void = 'contest = "committee"\ncolumn = ""\nread_as = "void"\nreason = "有记号"\nby = "罗白云"\n'
+    rulings = (f"[[ruling]]\nballot = {at}\n{void}" for at in (1, 2))
+    (theirs / "rulings.toml").write_text("".join(rulings), encoding="utf-8")
+    if counted:
+        assert tally("count", "ballots.xlsx", cwd=theirs).status == 3
+    later(own / "ballots.xlsx")
+    assert where.removeprefix("样板镇/") in tally("count", "ballots.xlsx", cwd=own).err.partition("T873")[2]
+
+
+def test_a_backup_from_before_a_correction_is_no_other_count(tmp_path: Path) -> None:
+    own = a_whole_folder(tmp_path / "样板镇")
+    tally("count", "ballots.xlsx", cwd=own)
+    shutil.copytree(own, tmp_path / "样板镇 - 副本")
+    later(a_workbook(own / "ballots.xlsx", {"党委委员": ballot_rows(MENDED)}))
+    assert "T873" not in tally("count", "ballots.xlsx", cwd=own).err
+
+
+def test_a_sample_that_was_filled_in_and_never_compared(tmp_path: Path) -> None:
+    def said() -> bool:
+        return "还没有与录入的核对" in tally("count", "ballots.xlsx", cwd=tmp_path).err
+
+    tally("count", "ballots.xlsx", cwd=a_whole_folder(tmp_path, ["○○○×"] * 100))
+    tally("audit", "--seed", "31415926535", cwd=tmp_path)
+    empty, book = said(), load_workbook(sample := tmp_path / "out" / "audit-sample.xlsx")
+    for row in book["党委委员"].iter_rows(min_row=3):
+        for cell, sign in zip(row[1:], "○○○×", strict=False):
+            cell.value = sign
+    book.save(sample)
+    filled = said()
+    tally("audit", "--seed", "31415926535", "--check", sample, cwd=tmp_path)
+    assert (empty, filled, said()) == (False, True, False)
+
+
+@pytest.mark.parametrize(("second", "warned"), [(TEN[4:], False), (TEN[4:9], True), ((*TEN[4:9], "○○○×"), True)])
+def test_teams_sheets_that_add_up_to_the_merged_one(second: tuple[str, ...], warned: bool, tmp_path: Path) -> None:
+    sheets = {"一组": ballot_rows(TEN[:4]), "二组": ballot_rows(second), "汇总": ballot_rows(TEN)}
+    a_workbook(a_folder(tmp_path) / "b.xlsx", sheets)
+    run = tally("count", "b.xlsx#汇总", cwd=tmp_path)
+    assert (run.status, "T879" in run.err) == (0, warned), run.err

@@ -30,6 +30,7 @@ from tally.records.afterwards.short_columns import asked_as_sheets
 from tally.records.beside.barred_elsewhere import barred_elsewhere
 from tally.records.beside.edited_papers import results_edited
 from tally.records.beside.held_before import held_before
+from tally.records.beside.merged_sheet import in_the_merged_sheet
 from tally.records.beside.notes import notes_beside
 from tally.records.beside.other_candidates import margin_in_doubt
 from tally.records.beside.other_folders import copies_beside, other_folders, taken_into_a_folder
@@ -189,7 +190,10 @@ def _sheets_passed_over(election: Election, record: Mapping[str, Any]) -> list[P
             if is_small(path := election.folder / file):
                 sheets = [one for one in open_workbook(path, file).sheet_names if (file, one) not in named]
                 others |= {place(file, sheet): SheetPath(path, sheet) for sheet in sheets[:MOST_FILES]}
-    return [one for one in other_ballots(record, election, others) if one.code != "T873" or "names" in one.found.values]
+    said = [one for one in other_ballots(record, election, others) if one.code != "T873" or "names" in one.found.values]
+    with suppress(Problems, OSError):
+        said = said or [*in_the_merged_sheet(record, election, others)]
+    return said
 
 
 def _among_the_lists(election: Election, record: Mapping[str, Any]) -> list[Problem]:

@@ -15,13 +15,18 @@ from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, warning
 from tally.domain.recorded import Record
+from tally.domain.regex import regex
 from tally.records import compared_files, journal
 from tally.records.atomic import SEAL
 from tally.records.beside.made_from import only_saved
+from tally.records.beside.recorded_count import MOST_FILES
 from tally.records.beside.unused_ballots import MOST_BALLOTS, as_counted, other_ballots
 from tally.records.store import leads_out
 from tally.sheets.paths import SheetPath, recorded_path
+from tally.sheets.small_files import is_small
+from tally.sheets.workbook import open_workbook
 
+_SEED = regex(r"种子 (\w{1,64})")
 SECOND, SAMPLE = "second entry", "sample"
 
 
@@ -71,6 +76,21 @@ def failed_sample(lines: Sequence[journal.Line], record: Record) -> Iterator[Pro
             found = say("抽样核对时有{count}张票与录入的不同，没有通过；此后没有更正", count=last["differences"])
             remedy = say("宣布以前照 tally audit 说的再抽，或全部人工复核；录错的改正，重新计票")
             yield warning("T648", journal.FILE, found, remedy)
+
+
+def unchecked_sample(lines: Sequence[journal.Line], record: Record, path: Path) -> Iterator[Problem]:
+    """Warn of a record's sample that was filled in from the papers and never compared (T648)."""
+    code = record.get("check_code")
+    if not code or any(line["details"]["check_code"] == code for line in _of_kind(lines, SAMPLE)) or not is_small(path):
+        return
+    book = open_workbook(path, path.name)
+    for grid in (grid for grid in map(book.grid, book.sheet_names[:MOST_FILES]) if code in grid.text(0, 0)):
+        if (seed := _SEED.search(grid.text(0, 0))) and grid.codes[1:, 2:].any():  # beside the 票号, under the headings
+            remedy = say(
+                "宣布以前核对：tally audit --seed {seed} --check {file}", seed=seed[1], file=f"out/{path.name}"
+            )
+            yield warning("T648", f"out/{path.name}", say("样本表已经填了，还没有与录入的核对"), remedy)
+            return
 
 
 def _of_kind(lines: Sequence[journal.Line], what: str) -> list[journal.Line]:

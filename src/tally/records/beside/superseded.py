@@ -20,6 +20,7 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, warning
 from tally.folder.roster import ROSTER
 from tally.records import journal
+from tally.records.atomic import SEAL
 from tally.records.beside.made_from import corrected_elsewhere, is_its_original, kin
 from tally.records.beside.typed_before import in_place_of_the_typed
 from tally.records.beside.unused_ballots import piles_of, unused_ballots
@@ -53,6 +54,11 @@ def superseded(
             problems += failed_sample(lines, record)
             if record["entry"] != "double":
                 problems += left_open(lines, record, folder, election)
+        if (sample := folder / "out" / "audit-sample.xlsx").is_file() and not (sample.parent / SEAL).exists():
+            from tally.records.beside.left_open import unchecked_sample
+
+            with suppress(Problems):
+                problems += unchecked_sample(lines, record, sample)
         problems += (elsewhere := corrected_elsewhere(lines, files, folder))
         named += (str(one.found.values["other"]) for one in elsewhere if "other" in one.found.values)
         named += kin(lines, files)

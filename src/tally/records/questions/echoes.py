@@ -11,7 +11,11 @@ def without_echoes(problems: Sequence[Problem]) -> list[Problem]:
     """Return the problems but for those that add nothing to another: no cell, no name and nothing else to do."""
     warned = [one for one in problems if one.severity is Severity.WARNING]
     echoes = (_quotes_named_cells, _sorts_no_name, _doubts_a_missed_quorum, _issues_to_an_overfull_box)
-    return [one for one in problems if not any(echo(one, warned) for echo in echoes)]
+    merged = {one.place for one in problems if (one.code, one.severity) == ("T879", Severity.INFO)}
+    left = (
+        one for one in problems if (one.code, one.severity) != ("T879", Severity.WARNING) or one.place not in merged
+    )
+    return [one for one in left if not any(echo(one, warned) for echo in echoes)]
 
 
 def _quotes_named_cells(problem: Problem, said: Sequence[Problem]) -> bool:

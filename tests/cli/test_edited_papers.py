@@ -63,3 +63,30 @@ def test_papers_printed_into_another_folder_are_the_program_s(tmp_path: Path) ->
     tally("report", "--only", "D10", "--format", "txt", cwd=tmp_path)
     tally("report", "--only", "D11", "--format", "docx", "--out", "打印", cwd=tmp_path)
     assert "T889" not in tally("count", "ballots.xlsx", cwd=tmp_path).err
+
+
+def test_a_form_is_not_counted_where_it_would_be_printed_over(tmp_path: Path) -> None:
+    tally("count", "ballots.xlsx", cwd=a_whole_folder(tmp_path))
+    tally("report", "--only", "D10", "--format", "xlsx", cwd=tmp_path)
+    (paper,) = (tmp_path / "out").glob("D10*.xlsx")
+    assert tally("count", paper, "--json", cwd=tmp_path).codes == {"T889"}
+    (tmp_path / "ballots.xlsx").unlink()
+    assert tally("count", paper.rename(tmp_path / paper.name), cwd=tmp_path).status == 0
+    assert [tally(command, cwd=tmp_path).status for command in ("report", "seal", "verify")] == [0, 0, 0]
+
+
+@pytest.mark.parametrize("edited", [False, True])
+def test_a_sealing_record_filled_in_before_sealing(edited: bool, tmp_path: Path) -> None:
+    report = ("report", "--only", "D16", "--format", "docx")
+    tally("count", "ballots.xlsx", cwd=a_whole_folder(tmp_path))
+    tally(*report, cwd=tmp_path)
+    (paper,) = (tmp_path / "out").glob("D16*.docx")
+    if edited:
+        document = Document(str(paper))
+        document.add_paragraph("存放在镇党政办")
+        document.save(str(paper))
+    theirs = paper.read_bytes()
+    assert [tally(command, cwd=tmp_path).status for command in ("seal", "verify")] == [0, 0]
+    assert tally("seal", "--reopen", "--by", "罗白云", "--reason", "补印", cwd=tmp_path).status == 0
+    tally(*report, cwd=tmp_path)
+    assert [path.read_bytes() for path in tmp_path.glob("改过的文书/*")] == [theirs] * edited

@@ -118,17 +118,18 @@ def test_a_backup_from_before_a_correction_is_no_other_count(tmp_path: Path) -> 
     assert "T873" not in tally("count", "ballots.xlsx", cwd=own).err
 
 
-def test_a_sample_that_was_filled_in_and_never_compared(tmp_path: Path) -> None:
+@pytest.mark.parametrize("saved_as", ["out/audit-sample.xlsx", "抽样-已填.xlsx"])
+def test_a_sample_that_was_filled_in_and_never_compared(saved_as: str, tmp_path: Path) -> None:
     def said() -> bool:
         return "还没有与录入的核对" in tally("count", "ballots.xlsx", cwd=tmp_path).err
 
     tally("count", "ballots.xlsx", cwd=a_whole_folder(tmp_path, ["○○○×"] * 100))
     tally("audit", "--seed", "31415926535", cwd=tmp_path)
-    empty, book = said(), load_workbook(sample := tmp_path / "out" / "audit-sample.xlsx")
+    empty, book = said(), load_workbook(tmp_path / "out" / "audit-sample.xlsx")
     for row in book["党委委员"].iter_rows(min_row=3):
         for cell, sign in zip(row[1:], "○○○×", strict=False):
             cell.value = sign
-    book.save(sample)
+    book.save(sample := tmp_path / saved_as)
     filled = said()
     tally("audit", "--seed", "31415926535", "--check", sample, cwd=tmp_path)
     assert (empty, filled, said()) == (False, True, False)

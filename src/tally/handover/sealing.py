@@ -22,6 +22,7 @@ from tally.handover.election_papers import papers_not_ours
 from tally.records import journal, originals
 from tally.records.afterwards.after_the_count import corrected_elsewhere, with_later_signs
 from tally.records.atomic import SEAL, write_atomically
+from tally.records.beside.edited_papers import keep_edited
 from tally.records.doctor import open_problems
 from tally.records.noted_count import told_otherwise
 from tally.records.printed.paper_index import papers_of_a_count, said_before
@@ -86,6 +87,7 @@ def seal_election(
     proof = write_proof(read, result.record, folder)
     if not proof:
         notes.append(say("票数太多，没有做 proof.xlsx"))
+    remarks += (*keep_edited((path.name for path in folder.glob(f"*{SEALING_RECORD}*")), folder),)
     figures = seal(folder, election, key)
     records = _sealing_record(folder, election, figures, lang, formats)
     return Sealed(figures, remarks, tuple(notes), (*([Path(proof)] if proof else []), *records))

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from pathlib import Path
 from typing import Any
 
 from tally.ballots.files.paths import open_elsewhere
@@ -18,7 +19,9 @@ from tally.domain.problem import Problem, Problems, error, errors_among
 from tally.folder.candidates import DOUBTS
 from tally.records.contest_record import unplaced_names
 from tally.records.number_known import with_number_known
+from tally.records.printed.paper_index import is_a_paper
 from tally.records.record import make_record
+from tally.records.vote_chain import OUT
 
 
 def count_election(
@@ -44,7 +47,8 @@ def count_election(
     elif not paths:
         raise Problems([*preconditions(election), nothing_given()])
     if not again:
-        refuse_errors(open_elsewhere(election, [*paths, *second]))
+        given = [*paths, *second]
+        refuse_errors([*open_elsewhere(election, given), *_papers_as_ballots(election.folder, given)])
     entered = read_entered(election, paths, second, skip, engine, watch)
     problems = (*entered.counted.problems, *entered.remarks)
     if errors_among(problems):
@@ -68,6 +72,14 @@ def count_election(
         entry=entered.counted.entered(doubled=entered.doubled),
         rulings=rulings.rulings,
     )
+
+
+def _papers_as_ballots(folder: Path, paths: Sequence[str]) -> Iterator[Problem]:
+    """Refuse to count a form where it was printed (T889): there it would be printed over, or moved with its record."""
+    for file in (Path(path.partition("#")[0]) for path in paths):
+        if is_a_paper(file.name) and file.is_file() and file.resolve().parent == (folder / OUT).resolve():
+            found = say("这份表在 out/ 里，那里的文书会重新打印")
+            yield error("T889", file.as_posix(), found, say("把它移到 election.toml 旁边，再计那一份"))
 
 
 def _unless_unlisted(election: Election, problems: Sequence[Problem]) -> Iterator[Problem]:

@@ -11,6 +11,7 @@ from dataclasses import replace
 from pathlib import Path, PurePosixPath
 
 from tally.ballots.files.paths import find_ballot_files
+from tally.domain.command_line import argument
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, warning
@@ -78,18 +79,16 @@ def failed_sample(lines: Sequence[journal.Line], record: Record) -> Iterator[Pro
             yield warning("T648", journal.FILE, found, remedy)
 
 
-def unchecked_sample(lines: Sequence[journal.Line], record: Record, path: Path) -> Iterator[Problem]:
+def unchecked_sample(lines: Sequence[journal.Line], record: Record, path: Path, folder: Path) -> Iterator[Problem]:
     """Warn of a record's sample that was filled in from the papers and never compared (T648)."""
     code = record.get("check_code")
     if not code or any(line["details"]["check_code"] == code for line in _of_kind(lines, SAMPLE)) or not is_small(path):
         return
-    book = open_workbook(path, path.name)
+    book = open_workbook(path, shown := path.relative_to(folder).as_posix())
     for grid in (grid for grid in map(book.grid, book.sheet_names[:MOST_FILES]) if code in grid.text(0, 0)):
         if (seed := _SEED.search(grid.text(0, 0))) and grid.codes[1:, 2:].any():  # beside the 票号, under the headings
-            remedy = say(
-                "宣布以前核对：tally audit --seed {seed} --check {file}", seed=seed[1], file=f"out/{path.name}"
-            )
-            yield warning("T648", f"out/{path.name}", say("样本表已经填了，还没有与录入的核对"), remedy)
+            remedy = say("宣布以前核对：tally audit --seed {seed} --check {file}", seed=seed[1], file=argument(shown))
+            yield warning("T648", shown, say("样本表已经填了，还没有与录入的核对"), remedy)
             return
 
 

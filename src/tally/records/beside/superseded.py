@@ -6,6 +6,7 @@ and here no file is named twice.
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
@@ -27,6 +28,8 @@ from tally.records.beside.unused_ballots import piles_of, unused_ballots
 from tally.records.lying_about import filled_in, put_by_people, saved_above
 from tally.records.typed_since import open_at_the_desk, renumbered_rulings, typed_since
 from tally.sheets.paths import SheetPath
+
+_SAMPLES = 4
 
 
 def superseded(
@@ -54,11 +57,11 @@ def superseded(
             problems += failed_sample(lines, record)
             if record["entry"] != "double":
                 problems += left_open(lines, record, folder, election)
-        if (sample := folder / "out" / "audit-sample.xlsx").is_file() and not (sample.parent / SEAL).exists():
+        for sample in () if (folder / "out" / SEAL).exists() else _samples(folder):
             from tally.records.beside.left_open import unchecked_sample
 
             with suppress(Problems):
-                problems += unchecked_sample(lines, record, sample)
+                problems += unchecked_sample(lines, record, sample, folder)
         problems += (elsewhere := corrected_elsewhere(lines, files, folder))
         named += (str(one.found.values["other"]) for one in elsewhere if "other" in one.found.values)
         named += kin(lines, files)
@@ -98,3 +101,9 @@ def unsaved(folder: Path, files: Iterable[str]) -> Iterator[Problem]:
     remedy = say("改动过的，保存、关闭，再重新计票；只是打开看的，不用改")
     for problem in still_open((SheetPath(folder / file) for file in files), folder):
         yield warning("T924", problem.place, problem.found, remedy)
+
+
+def _samples(folder: Path) -> list[Path]:
+    """Return the workbooks in a folder and its out/ that are called samples: people save theirs under a new name."""
+    books = (path for home in (folder / "out", folder) for path in sorted(home.glob("[!~.]*.xlsx")))
+    return [path for path in books if re.search("(?i)抽|样本|sample|audit", path.stem)][:_SAMPLES]

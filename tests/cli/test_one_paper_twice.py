@@ -12,7 +12,7 @@ from running import tally
 
 COLUMNS: dict[str, Callable[[int], str]] = {
     "文件名": lambda at: f"IMG_{at:04}.jpg",
-    "来源文件": lambda at: f"D:/扫描/20261120_10{at * 37:04}.TIF",
+    "扫描文件": lambda at: f"D:/扫描/20261120_10{at * 37:04}.TIF",
     "批号": lambda at: f"SCAN-20261120-{at:03}",
 }
 

@@ -140,4 +140,4 @@ def test_teams_sheets_that_add_up_to_the_merged_one(second: tuple[str, ...], war
     sheets = {"一组": ballot_rows(TEN[:4]), "二组": ballot_rows(second), "汇总": ballot_rows(TEN)}
     a_workbook(a_folder(tmp_path) / "b.xlsx", sheets)
     run = tally("count", "b.xlsx#汇总", cwd=tmp_path)
-    assert (run.status, "T879" in run.err) == (0, warned), run.err
+    assert (run.status, "也写在 tally count 后面" in run.err, "不用改：" in run.err) == (0, warned, not warned), run.err

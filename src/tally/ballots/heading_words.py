@@ -24,7 +24,16 @@ COUNTING = frozenset(
 )
 NEVER_READ = frozenset({"行", "已选", "提示"})
 HINTS = ("缺票号", "票号重复", "超选", "空白票请在备注写明")  # what the entry workbook works out under 提示
-FILE_OF_ORIGIN = ("source.name", "源.名称", "来源文件", "文件名", "文件名称")  # added by programs that join files
+FILE_OF_ORIGIN = (
+    "source.name",
+    "源.名称",
+    "来源文件",
+    "文件名",
+    "文件名称",
+    "扫描文件",
+    "图片",
+    "图像",
+)  # added by programs
 # What a counting table writes down for itself beside the ballots.
 BOOKKEEPING = frozenset(
     {"录入人", "录入员", "录入时间", "录入日期", "复核人", "复核员", "核对人", "校对人", "时间", "日期", "组别", "小组"}

@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 
+from tally.domain.message import say
 from tally.domain.problem import Problem, Severity, place
 
 
@@ -11,11 +13,15 @@ def without_echoes(problems: Sequence[Problem]) -> list[Problem]:
     """Return the problems but for those that add nothing to another: no cell, no name and nothing else to do."""
     warned = [one for one in problems if one.severity is Severity.WARNING]
     echoes = (_quotes_named_cells, _sorts_no_name, _doubts_a_missed_quorum, _issues_to_an_overfull_box)
-    merged = {one.place for one in problems if (one.code, one.severity) == ("T879", Severity.INFO)}
-    left = (
-        one for one in problems if (one.code, one.severity) != ("T879", Severity.WARNING) or one.place not in merged
-    )
-    return [one for one in left if not any(echo(one, warned) for echo in echoes)]
+    return [_answered(one, problems) for one in problems if not any(echo(one, warned) for echo in echoes)]
+
+
+def _answered(problem: Problem, said: Sequence[Problem]) -> Problem:
+    """Return the warning of a sheet that was not read (T879) with nothing to do, where its ballots were counted."""
+    if (problem.code, problem.severity) != ("T879", Severity.WARNING):
+        return problem
+    answers = (one for one in said if (one.code, one.severity, one.place) == ("T879", Severity.INFO, problem.place))
+    return next((replace(problem, remedy=say("不用改：{found}", found=one.found)) for one in answers), problem)
 
 
 def _quotes_named_cells(problem: Problem, said: Sequence[Problem]) -> bool:

@@ -139,3 +139,14 @@ def test_somebody_whom_the_list_lacks_is_no_case_for_a_waiver(tmp_path: Path) ->
     a_workbook(tmp_path / "ballots.xlsx", {"党委委员": ballot_rows(TEN, ("票号", *NAMES[:3], "周小军"))})
     said = count(tmp_path).err
     assert ("写进候选人名单" in said, "waiver" in said, "连带的问题（T403）" in said) == (True, False, True), said
+
+
+@pytest.mark.parametrize(("rows", "asked"), [(10, True), (11, False)])
+def test_one_ballot_too_many_that_nobody_typed(rows: int, asked: bool, tmp_path: Path) -> None:
+    run = count(a_whole_folder(tmp_path, (TEN * 2)[:rows], present=10, contest="collected = 11"))
+    assert (run.status, "录入的却正好是10张" in run.err) == (3, asked)
+
+
+def test_one_name_in_brackets_is_that_name(tmp_path: Path) -> None:
+    run = count(a_whole_folder(tmp_path, extra='[officers]\nchief_scrutineer = ["甲一"]'))
+    assert ("T406" in run.err, "当作没有写" in run.err) == (True, False)

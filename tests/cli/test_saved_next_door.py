@@ -11,7 +11,7 @@ from random import Random
 import pytest
 from openpyxl import load_workbook
 
-from building import NAMES, TEN, a_folder, a_whole_folder, a_workbook, ballot_rows
+from building import NAMES, TEN, a_folder, a_whole_folder, a_workbook, ballot_rows, edit_settings
 from running import tally
 from tally.sheets.small_files import is_small
 from voting import NAMES as NINE
@@ -141,3 +141,21 @@ def test_teams_sheets_that_add_up_to_the_merged_one(second: tuple[str, ...], war
     a_workbook(a_folder(tmp_path) / "b.xlsx", sheets)
     run = tally("count", "b.xlsx#汇总", cwd=tmp_path)
     assert (run.status, "也写在 tally count 后面" in run.err, "不用改：" in run.err) == (0, warned, not warned), run.err
+
+
+def test_a_failed_sample_outlives_a_correction_of_the_settings(tmp_path: Path) -> None:
+    def said() -> bool:
+        return "T648" in tally("count", "ballots.xlsx", cwd=tmp_path).err
+
+    tally("count", "ballots.xlsx", cwd=a_whole_folder(tmp_path, ["○○○×"] * 100))
+    tally("audit", "--seed", "31415926535", cwd=tmp_path)
+    book = load_workbook(sample := tmp_path / "out" / "audit-sample.xlsx")
+    for row in book["党委委员"].iter_rows(min_row=3):
+        for cell, sign in zip(row[1:], "○○×○", strict=False):
+            cell.value = sign
+    book.save(sample)
+    tally("audit", "--seed", "31415926535", "--check", sample, cwd=tmp_path)
+    edit_settings(tmp_path, ("第五次", "第六次"))
+    unchanged = said(), said()
+    a_workbook(tmp_path / "ballots.xlsx", {"党委委员": ballot_rows(["○○×○"] * 100)})
+    assert (*unchanged, said()) == (True, True, False)

@@ -25,6 +25,7 @@ from tally.records.sealed.printed_values import replaced_codes
 from tally.records.store import FILE, REPLACED, SCANS, as_typed, read_record
 from tally.records.vote_chain import seen_from
 from tally.sheets.markup.archive import BROKEN
+from tally.sheets.small_files import is_small
 from tally.sheets.zip_entry import content_of
 
 ENTRIES = ("ballots", "second")
@@ -63,7 +64,7 @@ def gathered(record: Record, root: Path, out: Path) -> Iterator[Evidence]:
     """Lay the evidence out. Raises `Problems` where the ballots of the record cannot be read."""
     with ExitStack() as stack:
         there = _tables(root, out)
-        paths = {digest: root / name for name, digest in there.items() if (root / name).stat().st_size <= MOST_BYTES}
+        paths = {digest: root / name for name, digest in there.items() if _is_read(root / name)}
         paths |= stack.enter_context(compared_files.laid_out(out))
         announced = set[str]()
 
@@ -86,6 +87,10 @@ def gathered(record: Record, root: Path, out: Path) -> Iterator[Evidence]:
             (path := scratch / f"{at}{suffix}").write_bytes(content)
             paths.setdefault(packed.setdefault(name, journal.sha256(path)), path)
         yield Evidence(count, (*earlier,), there, packed, Versions(count.election, paths), frozenset(announced))
+
+
+def _is_read(path: Path) -> bool:
+    return path.stat().st_size <= MOST_BYTES or is_small(path)
 
 
 def _tables(root: Path, out: Path) -> dict[str, str]:

@@ -209,6 +209,9 @@ class Reader:
         if get_origin(key.type) is tuple and get_args(key.type)[0] is type(written) and type(written) is not str:
             self.read_as(path, as_shown(written), f"[{as_shown(written)}]")
             return [written]
+        if key.type is str and isinstance(written, list) and [*map(type, written)] == [str]:
+            self.read_as(path, as_shown(written), json.dumps(written[0], ensure_ascii=False))
+            return written[0]
         if key.type is int and isinstance(written, str) and (number := number_in_words(written)):
             self.read_as(path, written, str(number))
             return number

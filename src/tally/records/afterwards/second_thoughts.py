@@ -85,7 +85,8 @@ def second_thoughts(
     if trial:
         problems += taken_into_a_folder(files)
     else:
-        problems += (*overfull_boxes(record), *corrected_in_tables(election.folder), *results_edited(election.folder))
+        problems += overfull_boxes(record, lambda: piles_of(record, election))
+        problems += (*corrected_in_tables(election.folder), *results_edited(election.folder))
         problems += other_settings(said_before(election.folder / OUT), record)
         unfinished = [*unfinished_settings(election, record)]
         # These say better what is wrong with their lines.

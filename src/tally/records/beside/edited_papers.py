@@ -15,7 +15,7 @@ from tally.records.printed.paper_index import known_papers
 from tally.records.vote_chain import OUT, seen_from
 
 EDITED = "改过的文书"  # beside out/, in which nothing may lie that the program has not printed
-_EDITABLE = (".docx", ".xlsx", ".txt")
+_EDITABLE = (".docx", ".xlsx", ".txt", ".html")
 _OF_THE_RESULT = ("D10-", "D11-", "D12-", "KIT-")
 _MOST = 64  # papers
 _IN_THE_ENTRY = say("改的是票数、当选人的，要改录入表再计票：文书只照记录打印")

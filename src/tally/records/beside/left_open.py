@@ -22,12 +22,13 @@ from tally.records.atomic import SEAL
 from tally.records.beside.made_from import only_saved
 from tally.records.beside.recorded_count import MOST_FILES
 from tally.records.beside.unused_ballots import MOST_BALLOTS, as_counted, other_ballots
-from tally.records.store import leads_out
+from tally.records.store import FILE, REPLACED, leads_out, read_record
 from tally.sheets.paths import SheetPath, recorded_path
 from tally.sheets.small_files import is_small
 from tally.sheets.workbook import open_workbook
 
 _SEED = regex(r"种子 (\w{1,64})")
+_REPLACED = 32  # records
 SECOND, SAMPLE = "second entry", "sample"
 
 
@@ -69,10 +70,11 @@ def left_open(
             yield from _as_compared(line["inputs"], own, record, folder, election)
 
 
-def failed_sample(lines: Sequence[journal.Line], record: Record) -> Iterator[Problem]:
+def failed_sample(lines: Sequence[journal.Line], record: Record, folder: Path) -> Iterator[Problem]:
     """Warn of a record whose last sample had ballots that differ, and did not reach the risk limit (T648)."""
     samples = (line["details"] for line in _of_kind(lines, SAMPLE))
-    for last in [one for one in samples if one["check_code"] == record.get("check_code")][-1:]:
+    codes = _of_these_ballots(record, folder)
+    for last in [one for one in samples if one["check_code"] in codes][-1:]:
         if isinstance(last["differences"], int) and last["differences"] and not last["enough"]:
             found = say("抽样核对时有{count}张票与录入的不同，没有通过；此后没有更正", count=last["differences"])
             remedy = say("宣布以前照 tally audit 说的再抽，或全部人工复核；录错的改正，重新计票")
@@ -81,15 +83,32 @@ def failed_sample(lines: Sequence[journal.Line], record: Record) -> Iterator[Pro
 
 def unchecked_sample(lines: Sequence[journal.Line], record: Record, path: Path, folder: Path) -> Iterator[Problem]:
     """Warn of a record's sample that was filled in from the papers and never compared (T648)."""
-    code = record.get("check_code")
-    if not code or any(line["details"]["check_code"] == code for line in _of_kind(lines, SAMPLE)) or not is_small(path):
+    codes = _of_these_ballots(record, folder)
+    if any(line["details"]["check_code"] in codes for line in _of_kind(lines, SAMPLE)) or not is_small(path):
         return
     book = open_workbook(path, shown := path.relative_to(folder).as_posix())
-    for grid in (grid for grid in map(book.grid, book.sheet_names[:MOST_FILES]) if code in grid.text(0, 0)):
+    for grid in (
+        grid for grid in map(book.grid, book.sheet_names[:MOST_FILES]) if any(map(grid.text(0, 0).count, codes))
+    ):
         if (seed := _SEED.search(grid.text(0, 0))) and grid.codes[1:, 2:].any():  # beside the 票号, under the headings
             remedy = say("宣布以前核对：tally audit --seed {seed} --check {file}", seed=seed[1], file=argument(shown))
             yield warning("T648", shown, say("样本表已经填了，还没有与录入的核对"), remedy)
             return
+
+
+def _of_these_ballots(record: Record, folder: Path) -> set[str]:
+    """Return the check codes of a record, and of those that it replaced with the same entry and rulings: a name
+    corrected in the settings answers no sample."""
+
+    def entry(one: Record) -> object:
+        return {file["sha256"] for file in one["inputs"] if file["role"] == "ballots"}, one.get("rulings")
+
+    codes = {record["check_code"]} if "check_code" in record else set()
+    older = [folder / "out" / FILE, *sorted(folder.glob(f"out/{REPLACED}/*/{FILE}"))[:_REPLACED]]
+    for path in older if codes else ():  # the first is about to be replaced
+        with suppress(Problems):
+            codes |= {other["check_code"]} if entry(other := read_record(path)) == entry(record) else set()
+    return codes
 
 
 def _of_kind(lines: Sequence[journal.Line], what: str) -> list[journal.Line]:

@@ -54,7 +54,7 @@ def superseded(
         if any(line["act"] == "checked" for line in lines):
             from tally.records.beside.left_open import failed_sample, left_open
 
-            problems += failed_sample(lines, record)
+            problems += failed_sample(lines, record, folder)
             if record["entry"] != "double":
                 problems += left_open(lines, record, folder, election)
         for sample in () if (folder / "out" / SEAL).exists() else _samples(folder):

@@ -159,3 +159,15 @@ def test_a_failed_sample_outlives_a_correction_of_the_settings(tmp_path: Path) -
     unchanged = said(), said()
     a_workbook(tmp_path / "ballots.xlsx", {"党委委员": ballot_rows(["○○×○"] * 100)})
     assert (*unchanged, said()) == (True, True, False)
+
+
+def test_counting_places_that_are_kept_inside_the_folder(tmp_path: Path) -> None:
+    head, *rows = ballot_rows(TEN)
+    for name, own in (("一号", rows[:4]), ("二号", rows[4:])):
+        a_workbook(a_folder(tmp_path / name) / f"{name}.xlsx", {"党委委员": [head, *own]})
+        tally("count", f"{name}.xlsx", "--partial", "--place", name, cwd=tmp_path / name)
+    said = tally("merge", *sorted(tmp_path.glob("*/out/*.partial.json")), cwd=a_folder(tmp_path)).err
+    assert ("T606  一号/一号.xlsx、二号/二号.xlsx" in said, "没有读入" in said) == (True, False), said
+    for entry in sorted(tmp_path.glob("*号/*号.xlsx")):
+        entry.rename(tmp_path / entry.name)
+    assert [tally(command, cwd=tmp_path).status for command in ("seal", "verify")] == [0, 0]

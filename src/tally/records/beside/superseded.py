@@ -9,6 +9,8 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
+from glob import escape
+from itertools import islice
 from pathlib import Path
 from typing import Any
 
@@ -26,6 +28,7 @@ from tally.records.beside.made_from import corrected_elsewhere, is_its_original,
 from tally.records.beside.typed_before import in_place_of_the_typed
 from tally.records.beside.unused_ballots import piles_of, unused_ballots
 from tally.records.lying_about import filled_in, put_by_people, saved_above
+from tally.records.store import leads_out
 from tally.records.typed_since import open_at_the_desk, renumbered_rulings, typed_since
 from tally.sheets.paths import SheetPath
 
@@ -48,6 +51,9 @@ def superseded(
     later = later_versions(folder, inputs, {*inputs} - {*files}) if more else ()
     problems += [problem for problem in later if problem not in problems]
     named = [str(problem.found.values["other"]) for problem in problems]
+    if election and more:
+        problems += (at_places := [*_at_their_places(files, folder)])
+        named += (one.place for one in at_places)
     with suppress(Problems, OSError, KeyError, AttributeError, TypeError):  # no journal, or not as it was written
         lines = journal.read(folder / "out")
         problems = [one for one in problems if not is_its_original(one, lines, files, folder)]
@@ -101,6 +107,17 @@ def unsaved(folder: Path, files: Iterable[str]) -> Iterator[Problem]:
     remedy = say("改动过的，保存、关闭，再重新计票；只是打开看的，不用改")
     for problem in still_open((SheetPath(folder / file) for file in files), folder):
         yield warning("T924", problem.place, problem.found, remedy)
+
+
+def _at_their_places(files: Mapping[str, str], folder: Path) -> Iterator[Problem]:
+    """Warn of merged entries, by name and hash, that lie in their places' folders inside this one (T606): a record
+    names them as their places did, and there nobody who verifies it would find them."""
+    found = say("这份录入表已经计入；复核、封存时却要在 election.toml 旁边找它")
+    for name in (name for name in files if not (folder / name).exists() and not leads_out(name)):
+        with suppress(OSError):
+            same = (path for path in sorted(folder.glob(f"*/{escape(name)}")) if journal.sha256(path) == files[name])
+            for path in islice(same, 1):
+                yield warning("T606", path.relative_to(folder).as_posix(), found, say("把它移到 election.toml 旁边"))
 
 
 def _samples(folder: Path) -> list[Path]:

@@ -152,7 +152,9 @@ def test_the_next_vote_is_at_the_same_address(
     page.get_by_role("button", name="计票").click()
     page.get_by_role("link", name="准备下一次投票").click()
     page.get_by_role("button", name="准备").click()
-    page.get_by_role("button", name="再次投票").click()
-    page.get_by_role("heading", name="填发出和收回的张数").wait_for()
-    assert page.url.startswith(f"http://{host}:")
-    started.stop(signal.SIGTERM)
+    try:
+        page.get_by_role("button", name="再次投票").click()
+        page.get_by_role("heading", name="填发出和收回的张数").wait_for()
+        assert page.url.startswith(f"http://{host}:")
+    finally:  # killed instead, it would leave the second desk running, and its pipes open
+        started.stop(signal.SIGTERM)

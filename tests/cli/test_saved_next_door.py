@@ -113,9 +113,9 @@ def test_rulings_made_in_a_second_laptop_s_folder(where: str, counted: bool, tmp
 def test_a_backup_from_before_a_correction_is_no_other_count(tmp_path: Path) -> None:
     own = a_whole_folder(tmp_path / "样板镇")
     tally("count", "ballots.xlsx", cwd=own)
-    shutil.copytree(own, tmp_path / "样板镇 - 副本")
+    shutil.copytree(own, tmp_path / "备份").rename(own / "备份")
     later(a_workbook(own / "ballots.xlsx", {"党委委员": ballot_rows(MENDED)}))
-    assert "T873" not in tally("count", "ballots.xlsx", cwd=own).err
+    assert "T873  备份\n" not in tally("count", "ballots.xlsx", cwd=own).err
 
 
 @pytest.mark.parametrize("saved_as", ["out/audit-sample.xlsx", "抽样-已填.xlsx"])

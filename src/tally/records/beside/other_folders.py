@@ -94,15 +94,15 @@ def _is_same(home: Path, own: Path) -> bool:
 
 
 def _counted_there(home: Path, own: Path, inputs: Iterable[Path], record: Mapping[str, Any]) -> Iterator[Problem]:
-    """Warn of a count in a copy that is the later one, or that was never made here: an old backup has one of ours.
-    Copying from a memory stick gives all files the same time, and two laptops' clocks differ."""
+    """Warn of a later count in a copy: a memory stick gives all files the same time, but a count has its own. One that
+    was brought inside speaks whatever the clocks say, unless it was made here too, as that of an old backup was."""
     with suppress(Problems, OSError):
-        other = parse_record(home / OUT / RECORD)[0]
         later = all(_is_later(home / OUT / RECORD, file) for file in inputs)
-        if other["election"] == record["election"] and (
-            later or not journal.counted_by(own / OUT, other["check_code"])
-        ):
-            yield from elects_others(record, other, seen_from(home, own))
+        if later or home.is_relative_to(own):
+            other = parse_record(home / OUT / RECORD)[0]
+            anothers = later or not journal.counted_by(own / OUT, other["check_code"])
+            if anothers and other["election"] == record["election"]:
+                yield from elects_others(record, other, seen_from(home, own))
 
 
 def _is_a_copy(name: str, own: Path) -> bool:

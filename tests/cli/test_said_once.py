@@ -36,10 +36,12 @@ def test_a_quorum_that_sheet_and_ballots_both_miss(note: str, codes: list[str], 
 
 
 def a_form(folder: Path, *answers: object) -> None:
-    rows = [("序号", "提交答卷时间", *(f"1、党委委员({name})" for name in (*NAMES, "另选他人")))]
+    rows: list[tuple[object, ...]] = [
+        ("序号", "提交答卷时间", *(f"1、党委委员({name})" for name in (*NAMES, "另选他人")))
+    ]
     for at, ballot in enumerate([*TEN[:9], "×○○×"]):
         ticks = (int(sign == "○") for sign in ballot)
-        rows.append((at + 1, f"2026/11/20 10:{10 + at}:00", *ticks, answers[at == 9]))  # type: ignore[arg-type]
+        rows.append((at + 1, f"2026/11/20 10:{10 + at}:00", *ticks, answers[at == 9]))
     a_workbook(folder / "b.xlsx", {"Sheet1": rows})
 
 

@@ -17,7 +17,9 @@ def is_small(path: Path) -> bool:
     if MOST_BYTES < size <= _WITH_PICTURES:
         import zipfile
 
-        with suppress(zipfile.BadZipFile, ValueError, NotImplementedError), zipfile.ZipFile(path) as package:
+        from tally.sheets.markup.archive import BROKEN
+
+        with suppress(*BROKEN), zipfile.ZipFile(path) as package:
             parts = package.infolist()
             size = sum(part.compress_size + len(part.filename) for part in parts if not _is_a_picture(part.filename))
     return size <= MOST_BYTES

@@ -16,18 +16,17 @@ from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, warning
 from tally.domain.recorded import Record
-from tally.domain.regex import regex
 from tally.records import compared_files, journal
 from tally.records.atomic import SEAL
 from tally.records.beside.made_from import only_saved
 from tally.records.beside.recorded_count import MOST_FILES
 from tally.records.beside.unused_ballots import MOST_BALLOTS, as_counted, other_ballots
+from tally.records.sampling.audit import DRAWN_BY
 from tally.records.store import FILE, REPLACED, leads_out, read_record
 from tally.sheets.paths import SheetPath, recorded_path
 from tally.sheets.small_files import is_small
 from tally.sheets.workbook import open_workbook
 
-_SEED = regex(r"种子 (\w{1,64})")
 _REPLACED = 32  # records
 SECOND, SAMPLE = "second entry", "sample"
 
@@ -87,11 +86,12 @@ def unchecked_sample(lines: Sequence[journal.Line], record: Record, path: Path, 
     if any(line["details"]["check_code"] in codes for line in _of_kind(lines, SAMPLE)) or not is_small(path):
         return
     book = open_workbook(path, shown := path.relative_to(folder).as_posix())
-    for grid in (
-        grid for grid in map(book.grid, book.sheet_names[:MOST_FILES]) if any(map(grid.text(0, 0).count, codes))
-    ):
-        if (seed := _SEED.search(grid.text(0, 0))) and grid.codes[1:, 2:].any():  # beside the 票号, under the headings
-            remedy = say("宣布以前核对：tally audit --seed {seed} --check {file}", seed=seed[1], file=argument(shown))
+    for grid in map(book.grid, book.sheet_names[:MOST_FILES]):
+        filled = grid.codes[1:, 2:].any()  # beside the 票号, under the headings
+        if filled and (drawn_by := DRAWN_BY.search(grid.text(0, 0))) and drawn_by[2] in codes:
+            remedy = say(
+                "宣布以前核对：tally audit --seed {seed} --check {file}", seed=drawn_by[1], file=argument(shown)
+            )
             yield warning("T648", shown, say("样本表已经填了，还没有与录入的核对"), remedy)
             return
 

@@ -77,7 +77,8 @@ def copies_beside(election: Election, record: Mapping[str, Any]) -> Iterator[Pro
             yield from said or _counted_there(home, own, [own / name for name in names], record)
         for home in _brought_in(own):
             shown, found = home.relative_to(own) / RULINGS, say("与计票所用的选举目录里的不同，没有读入")
-            ruled = _content(home / RULINGS) not in (None, _content(own / RULINGS)) and _is_same(home, own)
+            ruled = _content(home / RULINGS) not in (None, _content(own / RULINGS))
+            ruled = ruled and _content(home / FILE) == _content(own / FILE)
             said = [warning("T873", shown.as_posix(), found, _WHICH)] if ruled else []
             yield from [*_counted_there(home, own, [own / name for name in names], record)] or said
 
@@ -87,10 +88,6 @@ def _brought_in(own: Path) -> list[Path]:
     settings = chain(own.glob(f"*/{FILE}"), own.glob(f"*/*/{FILE}"))
     homes = (path.parent for path in islice(settings, _FOLDERS))
     return sorted(home for home in homes if home.relative_to(own).parts[0] not in (OUT, "next"))
-
-
-def _is_same(home: Path, own: Path) -> bool:
-    return _content(home / FILE) == _content(own / FILE)
 
 
 def _counted_there(home: Path, own: Path, inputs: Iterable[Path], record: Mapping[str, Any]) -> Iterator[Problem]:

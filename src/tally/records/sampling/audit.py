@@ -35,7 +35,7 @@ from tally.records.understood import Piles
 from tally.sheets.workbook import open_workbook
 
 TITLE = "抽样核对：照选票原样填写，空白票在备注写“空白票”"
-_DRAWN_BY = re.compile(r"种子 (\d+)\s核验码 (\S+)")
+DRAWN_BY = re.compile(r"种子 (\d+)\s核验码 (\S+)")
 _ANYBODY = "名单以外的人"  # all who have no vote in the record, as one person: none of them has more than they together
 
 Votes = Mapping[str, int]
@@ -205,7 +205,7 @@ def _papers(election: Election, plan: Plan, seed: str, path: Path) -> Batch:
         found = say("没有名为“{sheet}”的工作表", sheet=plan.contest.office)
         raise Problems([error("T354", path.name, found, say("用 tally audit --seed 写出的样本表填写"))])
     grid = workbook.grid(sheet)
-    if not (drawn_by := _DRAWN_BY.search(grid.text(0, 0))) or not grid.visible:
+    if not (drawn_by := DRAWN_BY.search(grid.text(0, 0))) or not grid.visible:
         found = say("这张工作表隐藏了，或第一行没有写着种子和核验码，不能当作样本表")
         raise Problems([error("T354", grid.place(), found, say("用 tally audit --seed 写出的样本表填写"))])
     if drawn_by.groups() != (seed, plan.check_code):

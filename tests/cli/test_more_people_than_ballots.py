@@ -29,3 +29,7 @@ def test_however_many_more_signed_in(people: int, tmp_path: Path) -> None:
 )
 def test_however_the_list_is_headed(heading: str, tick: str, tmp_path: Path) -> None:
     assert ("T857" in said(tmp_path, heading, tick, 29), "T857" in said(tmp_path, heading, tick, 24)) == (True, False)
+
+
+def test_a_list_of_six_times_as_many_is_of_another_meeting(tmp_path: Path) -> None:
+    assert ["T857" in said(tmp_path, "签到", "√", people) for people in (143, 144)] == [True, False]

@@ -6,8 +6,9 @@ from pathlib import Path
 
 import pytest
 
-from building import NAMES, TEN, a_folder, a_whole_folder, a_workbook, ballot_rows, edit_settings
+from building import NAMES, TEN, a_box, a_contest, a_folder, a_whole_folder, a_workbook, ballot_rows, edit_settings
 from running import Run, tally
+from tally.records.questions.overfull_box import overfull_boxes
 from tally.settings.mistyped import mended
 
 
@@ -150,3 +151,10 @@ def test_one_ballot_too_many_that_nobody_typed(rows: int, asked: bool, tmp_path:
 def test_one_name_in_brackets_is_that_name(tmp_path: Path) -> None:
     run = count(a_whole_folder(tmp_path, extra='[officers]\nchief_scrutineer = ["甲一"]'))
     assert ("T406" in run.err, "当作没有写" in run.err) == (True, False)
+
+
+def test_no_ballot_too_many_is_asked_about_where_as_many_came_back_as_voted() -> None:
+    void = {"id": "committee", "office": "党委委员", "outcome": {"status": "void"}}
+    typed = [a_box(a_contest(3, "ABCD"), ["○○○×"] * 10)]
+    records = ({"contests": [{**void, "ballots": {"collected": some, "voted": 10}}]} for some in (10, 11))
+    assert [len([*overfull_boxes(record, lambda: typed)]) for record in records] == [0, 1]

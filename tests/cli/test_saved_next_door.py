@@ -13,7 +13,7 @@ from openpyxl import load_workbook
 
 from building import NAMES, TEN, a_folder, a_whole_folder, a_workbook, ballot_rows, edit_settings
 from running import tally
-from tally.sheets.small_files import is_small
+from tally.sheets.small_files import MOST_BYTES, is_small
 from voting import NAMES as NINE
 from voting import an_election_folder, vote
 
@@ -171,3 +171,9 @@ def test_counting_places_that_are_kept_inside_the_folder(tmp_path: Path) -> None
     for entry in sorted(tmp_path.glob("*号/*号.xlsx")):
         entry.rename(tmp_path / entry.name)
     assert [tally(command, cwd=tmp_path).status for command in ("seal", "verify")] == [0, 0]
+
+
+@pytest.mark.parametrize("more", [0, 1])
+def test_the_last_size_that_is_small(more: int, tmp_path: Path) -> None:
+    (path := tmp_path / "b.csv").write_bytes(bytes(MOST_BYTES + more))
+    assert is_small(path) == (not more)

@@ -90,3 +90,34 @@ def test_a_sealing_record_filled_in_before_sealing(edited: bool, tmp_path: Path)
     assert tally("seal", "--reopen", "--by", "罗白云", "--reason", "补印", cwd=tmp_path).status == 0
     tally(*report, cwd=tmp_path)
     assert [path.read_bytes() for path in tmp_path.glob("改过的文书/*")] == [theirs] * edited
+
+
+@pytest.mark.parametrize("edited", [False, True])
+@pytest.mark.parametrize("out", ["打印", "../U盘"])
+def test_a_paper_edited_where_it_was_printed_to(out: str, edited: bool, tmp_path: Path) -> None:
+    folder, report = a_whole_folder(tmp_path / "样板镇"), ("report", "--only", "D10", "--format", "xlsx", "--out", out)
+    tally("count", "ballots.xlsx", cwd=folder)
+    tally(*report, cwd=folder)
+    (paper,) = (folder / out).glob("D10*.xlsx")
+    if edited:
+        book = load_workbook(paper)
+        next(cell for row in book.worksheets[0].rows for cell in row if cell.value == 7).value = 2
+        book.save(paper)
+    theirs = paper.read_bytes()
+    assert (f"T889  打印/{paper.name}" in tally("count", "ballots.xlsx", cwd=folder).err) == (edited and out == "打印")
+    a_workbook(folder / "ballots.xlsx", {"党委委员": ballot_rows([*TEN[:9], TEN[0]])})
+    assert tally("count", "ballots.xlsx", cwd=folder).status == 0
+    assert ("留在 改过的文书/" in tally(*report, cwd=folder).err) == edited
+    assert paper.read_bytes() != theirs
+    assert [path.read_bytes() for path in (folder / out).glob("改过的文书/*")] == [theirs] * edited
+    assert [tally(command, cwd=folder).status for command in ("seal", "verify")] == [0, 0]
+
+
+def test_the_usual_folder_named_in_full_is_no_other(tmp_path: Path) -> None:
+    tally("count", "ballots.xlsx", cwd=a_whole_folder(tmp_path))
+    for ballots in (TEN, [*TEN[:9], TEN[0]]):
+        a_workbook(tmp_path / "ballots.xlsx", {"党委委员": ballot_rows(ballots)})
+        said = tally("count", "ballots.xlsx", cwd=tmp_path).err
+        said += tally("report", "--only", "D11", "--format", "txt", "--out", "打印/../out", cwd=tmp_path).err
+        assert "T889" not in said
+        assert "别的文件夹" not in said

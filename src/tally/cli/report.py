@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import hashlib
 import os
 from collections.abc import Iterator, Sequence
 from pathlib import Path
@@ -75,7 +76,7 @@ def command(
     from tally.folder.location import find_election
     from tally.handover.election_papers import note_papers_before, print_election_papers
     from tally.records.afterwards.after_the_count import ballots_changed, replaced_since, warned_of_ballots
-    from tally.records.beside.edited_papers import keep_edited
+    from tally.records.beside.edited_papers import keep_edited, keep_edited_elsewhere
     from tally.records.originals import keep_late
     from tally.records.printed.paper_index import note_papers, statements
     from tally.records.vote_chain import outdated_problems
@@ -115,15 +116,16 @@ def command(
             drawn += pictures(content, drawings, console.translate, own)
     console.tell([*_ballots_of_several_pages(printed)])
     papers = [*(file for paper in printed for file in paper.files), *drawn]
-    edited = keep_edited((name for name, _ in papers), directory)
+    names, beside = [name for name, _ in papers], directory.resolve() == out_folder.resolve()
+    edited = keep_edited(names, directory) if beside else keep_edited_elsewhere(names, directory, out_folder.parent)
     write_papers(papers, directory)
     console.tell(edited)
-    if directory == out_folder:
+    if beside:
         for early in (paper for paper in printed if not paper.check_code):
             note_papers(directory, early.files, "", statements(found[0][0], early.kind.code, early.contest))
         counted = [file for paper in printed if paper.check_code for file in paper.files] + drawn
         note_papers(directory, counted, found[-1][0]["check_code"])
-    _journal(console, out_folder, found, papers, None if directory == out_folder else directory)
+    _journal(console, out_folder, found, papers, None if beside else directory)
     if console.as_json:
         console.show_json(file_list(printed, drawn, directory))
     elif not console.quiet:
@@ -181,6 +183,7 @@ def _journal(
         details: dict[str, object] = {"check_code": codes[0], "papers": [name for name, _ in papers]}
         if elsewhere is not None:
             details["folder"] = Path(os.path.relpath(elsewhere, folder.parent)).as_posix()
+            details["sha256"] = {name: hashlib.sha256(content).hexdigest() for name, content in papers}
         unwritten = journal.append(folder, [journal.Act("reported", {}, details)])
         console.tell([unwritten] if unwritten else [])
 

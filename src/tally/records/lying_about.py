@@ -17,11 +17,11 @@ from tally.ballots.files.versions import called
 from tally.domain.count import AnyPile
 from tally.domain.election import Election
 from tally.domain.message import say
-from tally.domain.problem import Problem, Problems, warning
+from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
 from tally.folder.election import FILE as ELECTION
-from tally.records import journal
 from tally.records.printed.paper_index import is_a_paper, is_as_noted, known_papers
+from tally.records.printed.put_out import journalled
 from tally.records.store import ENTRIES, FILE
 from tally.records.vote_chain import OUT, seen_from
 
@@ -69,17 +69,7 @@ def put_by_people(folder: Path, homes: Collection[Path], suffixes: Container[str
     files = (path for home in homes for path in _within(home) if path.suffix.lower() in suffixes and path not in own)
     found = {path for path in files if not is_a_paper(path.name) or path.suffix.lower() not in TEXTS}
     found -= {home / name for home in {path.parent for path in found} for name in known_papers(home)}
-    return found and found - journalled(folder)
-
-
-def journalled(folder: Path) -> set[Path]:
-    """Return the papers and exports that an election's journal knows of, wherever `--out` has put them."""
-    found = set[Path]()
-    with suppress(Problems, KeyError, AttributeError, TypeError):  # no journal, or not as it was written
-        lines = journal.read(folder / OUT)
-        for made in (line["details"] for line in lines if line.get("act") in ("reported", "exported")):
-            found |= {folder / made.get("folder", OUT) / name for name in made.get("papers", made.get("files", ()))}
-    return found
+    return found and found - journalled(folder).keys()
 
 
 def unread_texts(

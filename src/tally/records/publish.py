@@ -21,6 +21,7 @@ from tally.records import journal, originals, understood
 from tally.records.atomic import alone_in, refuse_sealed, write_together
 from tally.records.noted_count import announced, counted
 from tally.records.printed.paper_index import papers_of_a_count
+from tally.records.printed.put_out import put_out
 from tally.records.store import FILE, REPLACED, read_record
 from tally.records.unfinished_settings import void_by_rows
 from tally.records.vote_chain import OUT, outdated_problems, votes_left_behind
@@ -147,12 +148,8 @@ def _record_gone(kept: Path) -> Problem:
 def _elsewhere(folder: Path, moved: Mapping[Path, bytes | None]) -> list[Problem]:
     """Name the papers of the replaced record that were written into other folders, as the journal knows them."""
     code = next(iter(moved)).parent.name
-    details = [line["details"] for line in journal.read(folder) if line.get("act") in ("reported", "exported")]
     printed = [
-        f"{known['folder']}/{name}"
-        for known in details
-        if known.get("check_code") == code and "folder" in known
-        for name in known.get("papers", known.get("files"))
+        f"{one.folder}/{one.name}" for one in put_out(journal.read(folder)) if one.folder and one.check_code == code
     ]
     files = tuple(file for file in dict.fromkeys(printed) if (folder.parent / file).is_file())
     in_each = [file for _, there in groupby(sorted(files), dirname) for file in islice(there, _NAMED)]

@@ -8,7 +8,7 @@ import hashlib
 import json
 import re
 from collections.abc import Iterable, Mapping
-from pathlib import Path
+from pathlib import Path, PurePosixPath
 from typing import Any
 
 from tally.domain.message import Message, say
@@ -18,6 +18,7 @@ from tally.records import compared_files, journal
 from tally.records.atomic import SEAL
 from tally.records.originals import FILE as ORIGINALS
 from tally.records.originals import merely_repacked
+from tally.records.printed.put_out import put_out
 from tally.records.resaved.handled import is_handling, with_handling
 from tally.records.resaved.saved_again import (
     SEE_SIGNED,
@@ -41,7 +42,7 @@ from tally.records.seal import (
 )
 from tally.records.sealed.cut_short import CUT_SHORT, is_cut_short
 from tally.records.sealed.later_votes import votes_after
-from tally.records.sealed.unsealed import unsealed, written_elsewhere
+from tally.records.sealed.unsealed import unsealed
 from tally.records.signature import SUFFIX, signature_problems
 from tally.records.store import ENTRIES, FILE, REPLACED, SCANS, STARTER, read_record
 from tally.sheets.shown.appearance import but_for, in_words, misleads, new_in
@@ -110,7 +111,7 @@ def check_seal(folder: Path, election: Path, public: Path | None = None) -> tupl
     told = {*inputs, *(problem.place for problem in problems)}
     along = (path for path in listed if path not in told and not path.startswith(f"{folder.name}/"))
     problems += _sealed_along(along) if inputs else ()
-    put_out = written_elsewhere(lines)
+    elsewhere = {PurePosixPath(one.folder, one.name).as_posix() for one in put_out(lines) if one.folder}
     around = files_beside(election.parent, folder, links=True)
     # Whoever seals can write any name into a manifest: only a hash vouches for a file, and the sample needs none.
     known = {*listed, *(path for path in beside if str(path).rpartition("/")[2] == SAMPLE)}
@@ -120,7 +121,7 @@ def check_seal(folder: Path, election: Path, public: Path | None = None) -> tupl
         else warning("T636", path, say("这是指向别处的链接，封存不包括它"), say("核对它从哪里来"))
         if (election.parent / path).is_symlink()
         else warning("T636", path, _PUT_OUT, say("要看结果，看 out/ 里封存的文书"))
-        if path in put_out
+        if path in elsewhere
         else warning("T636", path, say("封存以后增加的文件，不在清单里"), say("核对它从哪里来"))
         for path in (*made_files(folder, election.parent), *around)
         if path not in known

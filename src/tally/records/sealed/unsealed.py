@@ -9,8 +9,7 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Collection, Iterator, Sequence
-from contextlib import suppress
-from pathlib import Path, PurePosixPath
+from pathlib import Path
 
 from tally.domain.message import say
 from tally.domain.problem import Problem, info, place
@@ -38,21 +37,6 @@ def unsealed(
             later = say("封存以后记下的一次打印、导出、复核或准备下一次投票；不在封存之内，里面写的名称不能当作结果")
             usual = line.get("act") in (*_ROUTINE, "exported")
             yield info("T867", place(journal.FILE, f"{number}行"), later if usual else found)
-
-
-def written_elsewhere(lines: Sequence[journal.Line]) -> set[str]:
-    """Return the papers and exports that the journal says were written into another folder, seen from the election's.
-
-    >>> written_elsewhere([{"act": "exported", "details": {"folder": "公开", "files": ["figures.csv"]}}])
-    {'公开/figures.csv'}
-    """
-    found: set[str] = set()
-    for line in (line for line in lines if line.get("act") in ("reported", "exported")):
-        with suppress(KeyError, TypeError, AttributeError):  # beside the record, or not as it was written
-            details = line["details"]
-            names = details.get("papers") or details["files"]
-            found |= {PurePosixPath(details["folder"], name).as_posix() for name in names}
-    return found
 
 
 def passed_over(root: Path, out: Path, listed: Collection[str] = ()) -> list[str]:

@@ -11,6 +11,7 @@ from calling import type_in
 from running import tally
 from tally.desk.ballots_file import write_ballots
 from tally.desk.desk import SETTLED, Desk
+from tally.desk.entry_log import entry_file
 from tally.desk.typed import Form, TypedBallot
 from tally.domain.problem import Problems
 
@@ -56,3 +57,28 @@ def test_what_was_settled_counts(desk: Desk) -> None:
     assert (elected, run.json["entry"]) == ([{"甲一", "乙二", "丁四"}, {"戊五", "己六"}], "single")
     assert "T873" not in tally("count", "ballots.xlsx", cwd=desk.folder).err
     assert [tally(command, cwd=desk.folder).status for command in ("report", "seal", "verify")] == [0, 0, 0]
+
+
+@pytest.mark.parametrize("again", [False, True], ids=["one each", "and the close one twice"])
+def test_two_typists_share_the_committees_out(again: bool, desk: Desk) -> None:
+    committee, discipline = desk.election().contests
+    entry_file(desk.folder, discipline.id, "甲").rename(entry_file(desk.folder, discipline.id, "乙"))
+    if again:
+        type_in(desk, *PAPERS, typist="乙")
+        desk.log(committee, SETTLED).add(Form.of(committee), TypedBallot(11, (*PAPERS[-1],)), "核对 11")
+    run = tally("count", *write_ballots(desk, desk.election()), "--json", cwd=desk.folder)
+    elected = [{*contest["outcome"]["elected"]} for contest in run.json["contests"]]
+    assert (elected, run.json["entry"]) == ([{"甲一", "乙二", "丁四" if again else "丙三"}, {"戊五", "己六"}], "single")
+    runs = [
+        tally(*words, cwd=desk.folder) for words in (("count", "ballots.xlsx"), ("report",), ("seal",), ("verify",))
+    ]
+    assert [(run.status, "T873" in run.err) for run in runs] == [(0, False)] * 3 + [(0, again)]  # 甲 slipped
+
+
+def test_the_first_typist_who_begins_with_the_other_s_committee_finishes_it(desk: Desk) -> None:
+    discipline = desk.election().contests[1]
+    entry_file(desk.folder, discipline.id, "甲").rename(entry_file(desk.folder, discipline.id, "乙"))
+    desk = Desk(desk.folder)
+    desk.log(discipline, "甲").add(Form.of(discipline), TypedBallot(1, (*"○○×",)), "甲 纪委 1")
+    with pytest.raises(Problems, match=r"T848 纪委委员.*甲还有10张"):
+        write_ballots(desk, desk.election())

@@ -53,11 +53,12 @@ def write_ballots(desk: Desk, election: Election) -> list[str]:
     refuse(problem for contest in contests for problem in _too_few_boxes(desk, contest))
     twice = [*filter(desk.is_double, contests)]
     refuse(problem for contest in twice for problem in _unsettled(desk, contest))
-    for typist in (FIRST, SECOND) if twice else (FIRST,):
+    by_both = any(desk.typed(contest, SECOND).ballots for contest in contests)
+    for typist in (FIRST, SECOND) if by_both else (FIRST,):
         _write_entry(desk, election, contests, typist)
-    if not twice:
+    if not by_both:
         ballots = _entry_file(desk, FIRST).read_bytes()
-    elif any(desk.typed(contest, FIRST).ballots for contest in contests if contest not in twice):
+    elif any(desk.first_entry(contest).ballots for contest in contests if contest not in twice):
         # What the two have settled holds; but a record has one word for its entry, and that is then `single`.
         ballots = entry_workbook(election, {one.id: rows(standing(desk, one), Form.of(one)) for one in contests})
     else:
@@ -136,7 +137,7 @@ def _agreed(desk: Desk, election: Election, contests: Sequence[Contest]) -> byte
 
 def standing(desk: Desk, contest: Contest) -> list[TypedBallot]:
     """Return the ballots of a contest as they stand: as both typed them, else as they were settled."""
-    form, first, second = Form.of(contest), desk.typed(contest, FIRST), desk.typed(contest, SECOND)
+    form, first, second = Form.of(contest), desk.first_entry(contest), desk.typed(contest, SECOND)
     settled = desk.typed(contest, SETTLED)
     ballots = {number: ballot.moved(first.form, form) for number, ballot in first.ballots.items()}
     for number in desk.both(contest) & desk.settled(contest):

@@ -11,7 +11,6 @@ from typing import TYPE_CHECKING, Any
 from tally.counting.stages import need_of
 from tally.desk.announcement import is_announced, last_record
 from tally.desk.called_votes import CalledVotes
-from tally.desk.desk import FIRST
 from tally.desk.outdated import is_outdated
 from tally.domain.election import Contest, Election
 from tally.rules.meeting import majority
@@ -35,7 +34,7 @@ def board(desk: Desk, called: CalledVotes) -> Board:
     public = announced or election.method.public_count or not rule_book(election).party
     shown = []
     for contest in election.contests:
-        entries = desk.typed(contest, FIRST)
+        entries = desk.first_entry(contest)
         if contest.id in results:
             shown.append(_reported(contest, entries, results[contest.id]))
         elif public:

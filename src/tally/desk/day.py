@@ -85,7 +85,7 @@ def _count(desk: Desk, election: Election) -> Step:
         contests = [contest for contest in contests if desk.typed(contest, FIRST).ballots]
     figures = [say("扫描读票")] if scanned else []
     figures += (
-        say("{office}已录{typed}", office=contest.office, typed=len(desk.typed(contest, FIRST).ballots))
+        say("{office}已录{typed}", office=contest.office, typed=len(desk.first_entry(contest).ballots))
         for contest in contests
     )
     if open_boxes(desk, election):

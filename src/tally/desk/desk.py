@@ -80,7 +80,17 @@ class Desk:
 
     def is_double(self, contest: Contest) -> bool:
         """Whether a second typist has begun with a contest."""
-        return bool(self.typed(contest, SECOND).ballots)
+        return self.first_of(contest) == FIRST and bool(self.typed(contest, SECOND).ballots)
+
+    def first_of(self, contest: Contest) -> str:
+        """Return whose entry of a contest is the first: the second typist's, where the two have shared the contests
+        out (一人录一种) and the first has not begun with this one."""
+        alone = self.typed(contest, SECOND).ballots and not self.typed(contest, FIRST).ballots
+        return SECOND if alone and any(self.typed(one, FIRST).ballots for one in self.election().contests) else FIRST
+
+    def first_entry(self, contest: Contest) -> Entries:
+        """Return that entry."""
+        return self.typed(contest, self.first_of(contest))
 
     def both(self, contest: Contest) -> frozenset[int]:
         """Return the numbers of the ballots that both typists have typed."""

@@ -39,9 +39,8 @@ def typing_doubts(desk: Desk) -> list[TypingDoubt]:
 def _of_contest(desk: Desk, contest: Contest) -> Iterator[TypingDoubt]:
     yield TypingDoubt(Open.CHANGED_SINCE, contest.office, (*_changed_since(desk, contest),))
     yield TypingDoubt(Open.AGAINST_BOTH, contest.office, _against_both(desk, contest))
-    yield TypingDoubt(
-        Open.TWO_PAGES, contest.office, () if desk.is_double(contest) else _by_two(desk.typed(contest, FIRST)), FIRST
-    )
+    by_two = () if desk.is_double(contest) else _by_two(desk.first_entry(contest))
+    yield TypingDoubt(Open.TWO_PAGES, contest.office, by_two, desk.first_of(contest))
     for typist in (FIRST, SECOND, SETTLED):
         entries = desk.typed(contest, typist)
         blank = sorted(number for number, line in entries.lines.items() if line in entries.left_blank)

@@ -75,3 +75,11 @@ def test_a_small_list_beside_the_roster(label: str, said: bool, tmp_path: Path) 
     a_workbook(tmp_path / "roster.xlsx", {"名册": [["姓名", "身份"], *rows]})
     run = counted(tmp_path)
     assert ("T279" in codes(run), "孙惊蛰当选" in run.err) == (said, said)
+
+
+@pytest.mark.parametrize(
+    ("word", "warned"), [("撤回", True), ("本人放弃", True), ("已删除", True), ("撤回镇党委", False)]
+)
+@pytest.mark.parametrize("heading", ["提名人", "现任职务"])
+def test_one_word_of_leaving_in_any_column(heading: str, word: str, warned: bool, tmp_path: Path) -> None:
+    assert ("T279" in counted(tmp_path, heading, "镇党委", "一支部", word, "二支部").err) == warned

@@ -48,6 +48,7 @@ _MOVES_OUT = regex("拟?(退任?|转[出任岗]?|去|改非|改任(非领导|.�
 _CHOSEN = regex("^(是否)?(列为|作为|确定为)?(正式候选人|列入选票|上票)$|^(是否|已)提名$")  # headings
 _LATER_STAGE = regex("(候选人)?预备人选|正式(候选人|人选)")
 _IN_A_WORD = ("落选", "未入围", "淘汰", "退", "撤", "删", "已撤", "已删")
+_SAYS_NOTHING_ELSE = regex("(本人)?已?(退[出选]|撤[回下换]|放弃|剔除|删[除去]|划[去掉]|取消)了?")  # in any column
 _YES = ("是", "√", "已", "1", "Y", "y", "✓", "✔", "☑")
 _STAYS = regex("[不未没无否]|正常|继续|参[选加]|保留|(?i:false|n)")
 _OF_THE_RIGHT = regex("被选举权|资格|是否(为?预备|正式|转正|列席)")  # headings
@@ -166,13 +167,13 @@ def doubting_notes(table: Table, rows: Sequence[Row], candidates: Sequence[Candi
         remarks += _on_probation(who.introduction.get("awards", ""))
         others = [who.distinction, who.post, *(text for text in unread.values() if len(text) <= _LONGEST)]
         others += (heading for at, heading in leaving.items() if _affirms(unread.get(at, "")))
-        others += (text for text in own if re.fullmatch("已?退[出选]", text.strip()))
         others += (said[0] for text in own if (said := STRUCK_OFF.search(text)))
         remarks, others = ([_IN_PLACE_OF.sub("", text) for text in texts] for texts in (remarks, others))
         rare = (text for text in remarks if text and common[text] <= max(len(rows) // 2, 1))
         noted = (who.remark, *named, *taken_off)  # what further columns say is quoted under the result
         unknown = (text for text in rare if (puts_in_doubt if text in noted else is_no_description)(text))
         leaves = next(filter(LEAVES.search, filter(None, (*remarks, *others))), "")
+        leaves = leaves or next(filter(_SAYS_NOTHING_ELSE.fullmatch, map(str.strip, own)), "")
         known = leaves or gone or next(unknown, "") or _in_brackets(row, who) or odd.get(row.number)
         yield known or barred.get(row.number) or next(moves, who.post if who in unseated else "")
 

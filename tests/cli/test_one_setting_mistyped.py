@@ -158,3 +158,20 @@ def test_no_ballot_too_many_is_asked_about_where_as_many_came_back_as_voted() ->
     typed = [a_box(a_contest(3, "ABCD"), ["○○○×"] * 10)]
     records = ({"contests": [{**void, "ballots": {"collected": some, "voted": 10}}]} for some in (10, 11))
     assert [len([*overfull_boxes(record, lambda: typed)]) for record in records] == [0, 1]
+
+
+@pytest.mark.parametrize(
+    ("written", "read"),
+    [("一百二十", True), ("一百二十人", True), ("“壹佰贰拾名”", True), ("一百二", False), ("一百二十多", False)],
+)
+def test_a_hall_written_out_in_words(written: str, read: bool, tmp_path: Path) -> None:
+    edit_settings(a_whole_folder(tmp_path, TEN * 12), ("present = 120", f"present = {written}"))
+    run = count(tmp_path)
+    assert ("实到120名" in run.out, "按 120 读" in run.err, "T105" in run.err) == (read, read, not read), run.err
+
+
+@pytest.mark.parametrize(("present", "said"), [(10, "写 leave = 1"), (12, "实到12名，多于应到11名")])
+def test_more_on_leave_than_are_absent(present: int, said: str, tmp_path: Path) -> None:
+    edit_settings(a_whole_folder(tmp_path, entitled=11), ("present = 10", f"present = {present}\nleave = 2"))
+    run = count(tmp_path)
+    assert (run.err.count("错误 T505"), said in run.err) == (1, True), run.err

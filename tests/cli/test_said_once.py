@@ -68,3 +68,9 @@ def test_a_trial_that_is_refused_speaks_of_no_election_file(tmp_path: Path) -> N
     a_workbook(tmp_path / "b.xlsx", {"党委委员": ours, "纪委委员": theirs})
     run = tally("count", "b.xlsx", "--seats", "3,2", cwd=tmp_path)
     assert (run.status, "election.toml" in run.err) == (1, False), run.err
+
+
+def test_a_number_that_is_not_there_comes_before_the_row_of_totals(tmp_path: Path) -> None:
+    rows = [row for row in ballot_rows(TEN) if row[0] != 4]
+    a_workbook(a_folder(tmp_path) / "b.xlsx", {"党委委员": [*rows, ("合计", 9, 10, 7, 3)]})
+    assert "→ 已录入b.xlsx 9张；没有票号4；" in tally("count", "b.xlsx", cwd=tmp_path).err

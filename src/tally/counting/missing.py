@@ -131,14 +131,19 @@ def lacking_alike(problems: Sequence[Problem]) -> list[Problem]:
 
 
 def said_above(problems: Sequence[Problem]) -> list[Problem]:
-    """Send people to a figure in their own sheet that does not agree (T857), before they count the box again."""
+    """Send people to a figure in their own sheet that does not agree (T857), before they count the box again;
+    but a 票号 that is not there leads to the ballot sooner."""
     where = next((one.place for one in problems if one.code == "T857"), "")
     return [
         replace(one, remedy=say("先照 T857 核对 {place}；{remedy}", place=where, remedy=one.remedy))
-        if where and one.code == "T507"
+        if where and one.code == "T507" and not _names_numbers(one.remedy)
         else one
         for one in problems
     ]
+
+
+def _names_numbers(words: object) -> bool:
+    return isinstance(words, Message) and ("numbers" in words.values or any(map(_names_numbers, words.values.values())))
 
 
 def a_digit_lost(problems: Sequence[Problem]) -> list[Problem]:

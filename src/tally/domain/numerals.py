@@ -35,6 +35,17 @@ def number_in_words(text: str) -> int:
     return _NUMBERS.get(text.replace("两", "二").replace("一十", "十"), 0)
 
 
+def number_written_out(text: str) -> int:
+    """Return the number of people or ballots that a text is, of any size; nought where it could be another.
+
+    >>> [number_written_out(text) for text in ("一百二十", "一百零六人", "壹佰肆拾捌名", "一百二", "一二〇", "百")]
+    [120, 106, 148, 0, 0, 0]
+    """
+    words = re.fullmatch(f"([{_WORDS}]{{1,8}})[名人位个张票席]?", text.strip())
+    spoken = words and re.search("[百千][^零十]$", words[1].translate(_PLAIN))  # 一百二: 120, or 102 that lost its 零
+    return int(digits) if words and not spoken and (digits := _digits(words[1])).isascii() else 0
+
+
 def ordinal(number: int) -> str:
     """Return a number up to 99 as titles write it.
 

@@ -104,10 +104,11 @@ def read_attendance(file: SettingsFile, book: RuleBook | None) -> Attendance | N
         ("entitled", "all", everyone),
     ):
         part = values.get(key)
-        if part is not None and whole is not None and part > whole:
+        if part is not None and whole is not None and part > whole >= 0:  # below nought, `present` is at fault
             names = {"part_name": _PEOPLE[key], "whole_name": _PEOPLE[whole_key]}
             found = say("{part_name}{part}名，多于{whole_name}{whole}名", part=part, whole=whole, **names)
-            file.add("T505", f"attendance.{key}", found, say("核对这两个人数"), "I5")
+            came = say("核对这两个人数；请了假又到会的不算请假，写 leave = {most}，或删去这一行", most=whole)
+            file.add("T505", f"attendance.{key}", found, came if key == "leave" else say("核对这两个人数"), "I5")
     return build(Attendance, values, entitled=entitled)
 
 

@@ -11,7 +11,7 @@ from enum import Enum
 from typing import Any, get_args, get_origin
 
 from tally.domain.message import NOTHING, Message, say
-from tally.domain.numerals import number_in_words, ordinal
+from tally.domain.numerals import number_written_out, ordinal
 from tally.domain.problem import Problem, error, place, warning
 from tally.domain.regex import regex
 from tally.domain.setting import Setting
@@ -212,7 +212,7 @@ class Reader:
         if key.type is str and isinstance(written, list) and [*map(type, written)] == [str]:
             self.read_as(path, as_shown(written), json.dumps(written[0], ensure_ascii=False))
             return written[0]
-        if key.type is int and isinstance(written, str) and (number := number_in_words(written)):
+        if key.type is int and isinstance(written, str) and (number := number_written_out(written)):
             self.read_as(path, written, str(number))
             return number
         quoted = isinstance(written, str) and not is_of(key.type, written)

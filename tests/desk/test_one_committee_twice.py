@@ -2,10 +2,14 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from pathlib import Path
+from typing import Any
+from urllib.parse import urljoin
 
 import pytest
 
+from at_the_desk import Started
 from building import NAMES, a_folder, a_workbook
 from calling import type_in
 from running import tally
@@ -82,3 +86,13 @@ def test_the_first_typist_who_begins_with_the_other_s_committee_finishes_it(desk
     desk.log(discipline, "甲").add(Form.of(discipline), TypedBallot(1, (*"○○×",)), "甲 纪委 1")
     with pytest.raises(Problems, match=r"T848 纪委委员.*甲还有10张"):
         write_ballots(desk, desk.election())
+
+
+def test_shared_out_committees_on_the_pages(desk: Desk, page: Any, start: Callable[..., Started]) -> None:
+    entry_file(desk.folder, "discipline", "甲").rename(entry_file(desk.folder, "discipline", "乙"))
+    page.goto(start(desk.folder).addresses["desk"])
+    assert "纪委委员已录11" in page.inner_text("main")
+    page.goto(urljoin(page.url, "/host/count"))
+    page.get_by_role("button", name="计票").click()
+    page.get_by_text("只录入了一遍").wait_for()
+    assert page.locator("tr.elected th").all_inner_texts() == ["乙　二", "甲　一", "丙　三", "己　六", "戊　五"]

@@ -21,7 +21,7 @@ from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
 from tally.folder.election import FILE as ELECTION
 from tally.records.printed.paper_index import is_a_paper, is_as_noted, known_papers
-from tally.records.printed.put_out import journalled
+from tally.records.put_out import journalled
 from tally.records.store import ENTRIES, FILE
 from tally.records.vote_chain import OUT, seen_from
 

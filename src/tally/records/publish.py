@@ -21,7 +21,7 @@ from tally.records import journal, originals, understood
 from tally.records.atomic import alone_in, refuse_sealed, write_together
 from tally.records.noted_count import announced, counted
 from tally.records.printed.paper_index import papers_of_a_count
-from tally.records.printed.put_out import put_out
+from tally.records.put_out import put_out
 from tally.records.store import FILE, REPLACED, read_record
 from tally.records.unfinished_settings import void_by_rows
 from tally.records.vote_chain import OUT, outdated_problems, votes_left_behind

@@ -12,7 +12,7 @@ from tally.records import journal
 from tally.records.atomic import SEAL, write_atomically
 from tally.records.lying_about import TEXTS, rooms
 from tally.records.printed.paper_index import known_papers
-from tally.records.printed.put_out import journalled
+from tally.records.put_out import journalled
 from tally.records.vote_chain import OUT, seen_from
 
 EDITED = "改过的文书"  # beside out/, in which nothing may lie that the program has not printed

@@ -18,7 +18,7 @@ from tally.records import compared_files, journal
 from tally.records.atomic import SEAL
 from tally.records.originals import FILE as ORIGINALS
 from tally.records.originals import merely_repacked
-from tally.records.printed.put_out import put_out
+from tally.records.put_out import put_out
 from tally.records.resaved.handled import is_handling, with_handling
 from tally.records.resaved.saved_again import (
     SEE_SIGNED,

@@ -89,7 +89,7 @@ def read_sheet(
     ]
     own_words = [
         *not_for_counting(grid, target.file.stem, election),
-        *other_key(grid, target.file.stem, election),
+        *other_key(whole, target.file.stem, election),
         *other_figures(grid, election),
         *more_in_all(grid, [part.contest for part in parts], election),
     ]

@@ -23,7 +23,7 @@ from tally.ballots.layouts.arranging import cut
 from tally.ballots.notes.in_names import withdrawn_in_list
 from tally.ballots.notes.other_people import other_list
 from tally.ballots.notes.other_seats import other_seats_in
-from tally.ballots.notes.own_words import headless, other_cover
+from tally.ballots.notes.own_words import headless, other_cover, other_key_aside
 from tally.ballots.notes.plain_rows import without_plain_rows
 from tally.ballots.notes.registers import unread_register
 from tally.ballots.notes.said_mended import not_mended
@@ -67,6 +67,7 @@ def against_the_piles(reading: Reading, election: Election) -> list[Problem]:
                 problems += [*other_cover(grid, election)] or against_cover(grid, piles, election)
             else:
                 problems += more_void(grid, piles, election)
+            problems += other_key_aside(grid, election) if piles and not notes else ()
     if reading.senders and reading.aside:
         from tally.ballots.by_hand.absent_senders import absent_senders
 

@@ -36,6 +36,7 @@ Flags = npt.NDArray[np.bool_]
 Rows = npt.NDArray[np.int64]  # which rows of a grid, counted from 0
 
 
+_HINTS = 64
 OVERLAPPING = 4  # times the cells of a sheet; merged ranges that hold more of them were made to be walked through
 
 
@@ -78,6 +79,7 @@ class Grid:
     shapes: Notes = field(default_factory=dict)
     colours: Colours = field(default_factory=dict)
     margins: tuple[str, ...] = ()
+    hints: tuple[str, ...] = ()  # what whole ranges say when a cell is chosen (输入提示)
     visible: bool = True
     origin: Origin | None = None
     coded: frozenset[int] = frozenset()
@@ -127,6 +129,7 @@ class Grid:
             shapes=scan.shapes,
             colours=self._colours(scan),
             margins=tuple(dict.fromkeys(scan.margins)),
+            hints=(*dict.fromkeys(scan.hints),)[:_HINTS],
             visible=visible,
         )
 

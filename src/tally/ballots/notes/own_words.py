@@ -4,16 +4,16 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
-from unicodedata import normalize
 
 import numpy as np
 
 from tally.ballots.ballot_columns import ballot_column
 from tally.ballots.hand_spellings import in_figures
 from tally.ballots.heading_words import HEADER_WITHIN, WRITE_IN, folded
+from tally.ballots.notes.sign_keys import against_the_legend, keys_in
 from tally.ballots.remarks import Pile
 from tally.domain.election import Contest, Election
-from tally.domain.legend import Legend, Mark, fold
+from tally.domain.legend import Mark, fold
 from tally.domain.message import Message, say
 from tally.domain.numerals import as_stated
 from tally.domain.problem import Problem, warning
@@ -28,29 +28,6 @@ _AGAINST = regex("不赞成|不同意|反对|([未不没]得|失|扣|差额|落�
 _A_BAND = regex("(不赞成|不同意|反对)票?")  # over the names
 _OVER_THE_NAMES = 3  # rows
 _BOTH = regex("党工?委(委员)?[、和与及 ]*纪工?委|两委")
-_EXPLAINS = regex("赞成|同意|反对|弃权|[×xX叉]的|[示表替为是=画打:：-][○×√]|[○×][录记填输用=]")
-_KEY = regex(
-    r"(?:^|[,;。:、(]|本表)[画划打填用]?(?P<sign>空白|空格|留空|不填|[^\u4e00-\u9fff])"
-    r"(?:的?(?:表示|代表|视?为|是|=)|(?=\w{2,3}(?:[,;。、)]|$)))(?P<answer>不?赞成|不?同意|反对|弃权)"
-)
-_FOR_A_SIGN = r"(?<!\d)([\d√])(?:表示|代表|代替|为|是|=)([○×√])"
-_OWN, _MEANT = r"(?P<own>[\d√]|空[白格]?)", "(?P<meant>[○×]|不?赞成|不?同意|反对)"
-_LINK = "[-—→=>:的表示代替为是即画划打录入记作填写输用成]"
-_PAIRS = (  # a whole clause; a bare figure behind an answer may be its votes, but nobody notes that none were for
-    rf"{_LINK}*{_OWN}{_LINK}+{_MEANT}",
-    rf"{_LINK}*{_MEANT}(?:的?[=→录记填输用]{_LINK}*|(?<=赞成|同意)(?<!不..)[-:]?(?=0)){_OWN}",
-)
-_KEY_BEHIND = (
-    r"(?:^|[,;。:、(])(?P<answer>不?赞成|不?同意|反对|弃权)的?[画划打填录](?P<sign>[^\u4e00-\u9fff])(?![\d票张])"
-)
-_KEY_OVER = r"^(?P<answer>不?赞成|不?同意|反对|弃权)[票数,(画划打]*(?P<sign>[○×√])\)?$"  # a column of figures
-_BLANK = "[不未没]有?[画划填作做]|空白(?!票|处|格)|留空|空着"
-_OTHERWISE = "不(赞成|同意|算|计|是|作为)|反对|弃权|另选|无效"
-_OPPOSED_ALONE = (  # compiled when first needed
-    r"(?:^|[,;。:(]|本表|以下)((?:[只仅](?:录入?|[登记填][记录写]?)了?|(?:录入?|[登记填][记录写]?|统计|[打画划][勾钩圈])的都?[是为])"
-    r"(?:不赞成|不同意|反对)票?|"
-    r"\w{0,12}(?:不赞成|不同意|反对)票?(?:登记|统计|记录|录入)表|[打画划](?:[×xX叉]|掉)的(?:候选人|人)?\)|^(?:不赞成|反对)票$|[打画划][×xX叉]的[记录填])"
-)
 _PRESENT = regex(
     r"(?:实到|(?<!应)(?:到会|出席|参加[选投][举票]的?))(?:名额|人数|代表|[党纪委员]{2,4})?[:：\s]*(\d{1,6})[名人]"
 )
@@ -89,12 +66,17 @@ def _none_opposed(piles: Sequence[Pile]) -> bool:
 def other_key(grid: Grid, name: str, election: Election) -> list[Problem]:
     """Warn where a note, or the `name` of the file or the sheet, says of a sign that it approves and it is not read so,
     or the other way round (T878)."""
-    called = (re.sub(r"[_\s]|(?<=\D)-(?=\d\D)", ",", text) for text in (name, grid.sheet))
-    words = (*called, *map(grid.texts.__getitem__, grid.texts.words))
-    notes = (text for text in words if len(text) > 2 and _EXPLAINS.search(text))  # 赞成 alone explains nothing
-    said = next((part for note in (*notes, *grid.margins) for part in _against(note, election.method.legend)), None)
+    said = next(
+        (part for note in keys_in(grid, name) for part in against_the_legend(note, election.method.legend)), None
+    )
     remedy = say("对照选票：录入员是照这句话录的，把符号换成票上的再计票；不是的，删去这句话")
     return [] if said is None else [_otherwise(election, grid.place(), said, remedy)]
+
+
+def other_key_aside(grid: Grid, election: Election) -> list[Problem]:
+    """Do the same for a sheet without ballots, where the typists had signs of their own: one that explains the signs
+    of the ballot may be of any vote."""
+    return other_key(grid, "", election) if election.method.legend.typed else []
 
 
 def other_figures(grid: Grid, election: Election) -> Iterator[Problem]:
@@ -157,7 +139,7 @@ def other_cover(cover: Grid, election: Election) -> Iterator[Problem]:
     for row in cover.rows_with(("赞成", "弃权").__contains__, HEADER_WITHIN, digits=False):
         answer, signs = cover.text(row, 0), cover.text(row, 1)
         keys = (f"{sign}为{answer}" for sign in re.findall("空白|留空|[○√×]", signs))
-        if any(any(_against(key, election.method.legend)) for key in keys):
+        if any(any(against_the_legend(key, election.method.legend)) for key in keys):
             yield _otherwise(election, cover.place(row, 1), f"{answer} {signs}", say("对照选票上的说明，核对 legend"))
     trial = not election.title
     for contest in election.contests:
@@ -215,27 +197,6 @@ def _otherwise(election: Election, where: str, said: str, remedy: Message) -> Pr
     if not election.title:  # a trial count has no election.toml to speak of
         return warning("T878", where, say("表里写着“{text}”，试算却不是这样算的", text=said), remedy)
     return warning("T878", where, say("表里写着“{text}”，按 election.toml 却不是这样读的", text=said), remedy)
-
-
-def _against(note: str, legend: Legend) -> Iterator[str]:
-    bare = re.sub("[“”\"‘’'「」]", "", normalize("NFKC", ",".join(note.split())))
-    if legend.empty is not Mark.APPROVE and not set(bare).isdisjoint("只仅是为表的"):
-        yield from re.findall(_OPPOSED_ALONE, bare)
-    for clause in re.split("[,;。:()]", bare) if legend.empty is not Mark.APPROVE else ():
-        if re.search(_BLANK, clause) and re.search("赞成|同意", clause) and not re.search(_OTHERWISE, clause):
-            yield clause
-    for key in re.finditer(_FOR_A_SIGN, bare):
-        own, drawn = (legend.meanings.get(fold(sign)) for sign in key.groups())
-        yield from [key[0]] if own is not None and drawn is not None and own is not drawn else ()
-    for key in (key for pair in _PAIRS for key in re.finditer(rf"(?<![^,;。、:(]){pair}(?![^,;。、)])", bare)):
-        own = legend.empty if key["own"][0] == "空" else legend.meanings.get(key["own"])
-        approves = key["meant"] in ("赞成", "同意") or legend.meanings.get(key["meant"]) is Mark.APPROVE
-        known = own is not None and (len(key["meant"]) > 1 or key["meant"] in legend.meanings)
-        yield from [key[0]] if known and (own is Mark.APPROVE) != approves else ()
-    for key in (*_KEY.finditer(bare), *re.finditer(_KEY_BEHIND, bare), *re.finditer(_KEY_OVER, bare)):
-        read = legend.empty if len(key["sign"]) > 1 else legend.meanings.get(fold(key["sign"]))
-        if read is not None and (read is Mark.APPROVE) != (key["answer"] in ("赞成", "同意")):
-            yield key.string[key.start(1) : key.end()]
 
 
 def cut_off(grid: Grid, area: Area) -> list[Problem]:

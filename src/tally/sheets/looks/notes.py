@@ -11,6 +11,7 @@ from tally.sheets.table import column_of
 Notes = dict[tuple[int, int], str]  # where a comment belongs, or a shape begins, and its text
 _VALIDATION = regex(rb"[<:]dataValidation\s([^<]*)")
 _ITS_WORDS = regex(rb'\b(?:prompt(?:Title)?|sqref)="[^"]*"')
+_LONGEST_HINT = 288  # characters: no spreadsheet program lets title and text be longer
 _IN_ONE_ROW = regex(r"([A-Z]{1,3})([1-9][0-9]{0,6})(?::[A-Z]{1,3}\2)?")
 _ADDRESS = regex(r"([A-Z]{1,3})([0-9]{1,7})(?::.*)?")
 
@@ -27,9 +28,11 @@ def comments_of(root: Element) -> Notes:
     return notes
 
 
-def prompts_of(chunk: bytes) -> Notes:
-    """Return the hints (输入提示) in a piece of a sheet's XML that open, like a comment, at cells of single rows."""
+def prompts_of(chunk: bytes) -> tuple[Notes, list[str]]:
+    """Return the hints (输入提示) in a piece of a sheet's XML: those that open, like a comment, at cells of single
+    rows, and those of whole ranges, which tell how to type."""
     notes: Notes = {}
+    of_ranges = []
     for tag in _VALIDATION.findall(chunk, chunk.index(b"dataValidation")):
         with suppress(ParseError):
             rule = fromstring(b"<rule %b/>" % b" ".join(_ITS_WORDS.findall(tag)))
@@ -37,7 +40,9 @@ def prompts_of(chunk: bytes) -> Notes:
             cells = [_IN_ONE_ROW.fullmatch(area) for area in rule.get("sqref", "").split()]
             if text and all(cells):
                 notes |= {(int(at[2]) - 1, column_of(at[1]) - 1): f"输入提示：{text}" for at in cells if at}
-    return {cell: text for cell, text in notes.items() if cell[0]}  # the first row holds no ballot
+            elif text:
+                of_ranges.append(text[:_LONGEST_HINT])
+    return {cell: text for cell, text in notes.items() if cell[0]}, of_ranges  # the first row holds no ballot
 
 
 def shapes_of(root: Element) -> Notes:

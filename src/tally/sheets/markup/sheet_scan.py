@@ -70,7 +70,8 @@ class Scan:
     whether it holds what spreadsheet programs do not write (comments, instructions, values under another prefix);
     `looks` are the cells that look otherwise than they read, `conditions` the formats that make some do so;
     `comments` and `shapes` lie over cells; `colours` are those of cells that have some; `margins` are the words of
-    page headers and footers; `computed` counts the `formulas` by column, in formats whose formulas nobody reads;
+    page headers and footers, `hints` those that open over whole ranges;
+    `computed` counts the `formulas` by column, in formats whose formulas nobody reads;
     `formula_cells` are those of any format in the first `FORMULA_ROWS`;
     `drawn` are cells whose formula takes a random number; `manual` is whether formulas wait to be recalculated,
     `linked` whether some take their values from another workbook; `resorted` is the range that was sorted last,
@@ -84,6 +85,7 @@ class Scan:
     shapes: Notes = field(default_factory=dict)
     colours: Colours = field(default_factory=dict)
     margins: list[str] = field(default_factory=list)
+    hints: list[str] = field(default_factory=list)
     merged: list[Area] = field(default_factory=list)
     hidden_rows: set[int] = field(default_factory=set)
     hidden_columns: set[int] = field(default_factory=set)
@@ -146,7 +148,9 @@ def scan_sheet(stream: IO[bytes], looks: Looks | None = None, passed: Passed | N
         if _holds(chunk, b"F", b"headerFooter"):
             scan.margins += margins_of(chunk)
         if _holds(chunk, b"V", b"dataValidation"):
-            scan.comments |= prompts_of(chunk)
+            at_cells, of_ranges = prompts_of(chunk)
+            scan.comments |= at_cells
+            scan.hints += of_ranges
         if passed is not None:
             passed(chunk, scan)
     if look_scan is None:

@@ -36,3 +36,16 @@ def test_red_crosses_on_banded_rows(tmp_path: Path, struck: int, said: list[str]
                 cell.fill = PatternFill("solid", fgColor="DDEBF7")
 
     assert told(read(tmp_path, ballot_rows([*TEN, *TEN[::-1]], ("票号", *NAMES)), dress)) == said
+
+
+@pytest.mark.parametrize(
+    ("yellow", "said"),
+    [([*range(2, 17)], []), ([*range(2, 17), 23, 31, 32], ["T882"]), ([*range(2, 12), *range(22, 32)], [])],
+    ids=["checked so far", "and three far from them", "every second team"],
+)
+def test_the_colour_of_a_block_on_single_ballots(tmp_path: Path, yellow: list[int], said: list[str]) -> None:
+    def dress(sheet: Any) -> None:
+        for cell in (cell for row in yellow for cell in sheet[row]):
+            cell.fill = PatternFill("solid", fgColor="FFFF00")
+
+    assert told(read(tmp_path, ballot_rows(["○○○×"] * 40, ("票号", *NAMES)), dress)) == said

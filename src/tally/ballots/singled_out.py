@@ -2,7 +2,7 @@
 
 Colours are habit where they follow from something else: every second row, a column, all × in red. So a row is dressed
 as usual if a quarter of the ballots are dressed alike, or some at equal distances through half of them or more;
-any other one is asked about.
+any other one is asked about, and so are a few that stand far from the block whose colour they have.
 Red and grey put rows out of use, and a colour on single marks points at them, however many: beside plain rows they are
 usual only as stripes.
 Of columns only a candidate's is, that is grey or red where the others are not: so people mark who withdrew.
@@ -12,7 +12,7 @@ from __future__ import annotations
 
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from itertools import pairwise
+from itertools import groupby, pairwise
 
 import numpy as np
 import numpy.typing as npt
@@ -31,6 +31,7 @@ from tally.sheets.looks.colours import UNDRESSED, Dress, is_greyed, is_put_out, 
 _BESIDE_A_NAME = regex(r"[-—_:：()（）\[\]【】]")
 _NAMED = 5  # rows or cells that a sentence names
 _SELDOM = 5  # ballots for each with a colour beside it: a team of its own colour has more
+_A_BLOCK = 4  # rows
 _BESIDE = 64  # columns that are looked at
 _BY_HABIT = 8  # fewer of one sign may all stand in a ballot that was struck in red
 _IF_MEANT = say("颜色若表示作废、赞成或改动，写进“整票无效”一列或改录符号；只是提醒自己的，不用改")
@@ -45,15 +46,29 @@ def singled_out(grid: Grid, rows: npt.NDArray[np.int64], columns: Collection[int
         return []
     dressed = _dressed(grid, rows.tolist(), chosen)
     usual = [*_usual([*dressed.values()])]
-    places = []
+    places, strays = [], {*_far_from_their_block(dressed)}
     for row, dress in dressed.items():
-        if dress not in usual:
-            other = min(([a != b for a, b in zip(dress, known, strict=True)] for known in usual), key=sum)
+        others = [known for known in usual if known != dress]
+        if others and (dress not in usual or row in strays):
+            other = min(([a != b for a, b in zip(dress, known, strict=True)] for known in others), key=sum)
             cells = [column for column, differs in zip(chosen, other, strict=True) if differs]
             places += (
                 [grid.place(row)] if 2 * len(cells) > len(chosen) else [grid.place(row, column) for column in cells]
             )
     return _warned(places)
+
+
+def _far_from_their_block(dressed: Mapping[int, Row]) -> Iterator[int]:
+    """Yield the few rows that have, one or two at a time, the colour of a block elsewhere: there it tells a team, or
+    how far somebody has checked, and here something else."""
+    runs: dict[Row, list[list[int]]] = defaultdict(list)
+    for dress, run in groupby(dressed, dressed.__getitem__):
+        runs[dress].append([*run])
+    for dress, found in runs.items():
+        strays = [row for run in found if len(run) < _A_BLOCK for row in run]
+        block = max(map(len, found))
+        if {*dress} != {UNDRESSED} and block >= max(2 * len(strays), 2 * _A_BLOCK):
+            yield from strays
 
 
 def coloured_beside(grid: Grid, rows: npt.NDArray[np.int64], read: Collection[int]) -> list[Problem]:

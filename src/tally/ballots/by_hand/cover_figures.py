@@ -11,7 +11,7 @@ from itertools import islice
 
 from tally.ballots.by_hand.other_present import COUNT_HEADS, are_too_many_entitled, not_by_those_entitled, other_present
 from tally.ballots.by_hand.results import REMEDY, all_approvals, surely_void
-from tally.ballots.by_hand.void import MORE_THAN_ISSUED, RECOUNT, is_a_slip, void_or_in_doubt
+from tally.ballots.by_hand.void import MORE_THAN_ISSUED, RECOUNT, falls_short, is_a_slip, void_or_in_doubt
 from tally.ballots.notes.own_words import most_ballots, on_cover
 from tally.ballots.remarks import Pile
 from tally.domain.count import AnyPile, Tallied
@@ -45,7 +45,8 @@ def against_cover(cover: Grid, piles: Sequence[Pile], election: Election) -> Ite
         batches = [pile.batch for pile in own]
         typed = sum(batch.ballots for batch in batches)
         for label, number, where in on_cover(cover, contest, election, ("收回",)):
-            if is_a_slip(number, typed, most_ballots(contest, election)):
+            most = most_ballots(contest, election)
+            if is_a_slip(number, typed, most) or falls_short(number, typed, most):
                 found = say("表里写着“{text}”，这张表录入的是{count}张", text=f"{label}{number}", count=typed)
                 yield warning("T857", where, found, RECOUNT)
         for label, number, where in on_cover(cover, contest, election, ("发出",)):

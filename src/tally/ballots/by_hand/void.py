@@ -10,7 +10,7 @@ import numpy as np
 
 from tally.ballots.by_hand.results import REMEDY, is_read, surely_void
 from tally.ballots.notes.own_words import IN_ALL, most_ballots
-from tally.ballots.remarks import Flags, Pile
+from tally.ballots.remarks import Flags, Pile, names_contest
 from tally.ballots.unfollowed.pointed_notes import texts_around
 from tally.domain.election import Election
 from tally.domain.legend import Mark, fold
@@ -26,6 +26,8 @@ _OWN = regex(r"(?:本[组箱表]|以上)共?(?:选票)?(\d{1,9})张(?:选票)?(\
 _NONE = regex(r"(?<![余他])(全部|均)为?有效|(无|没有)(无效|废)票|(无效|废)票[:：\s]*无(?!效)")
 _OF_A_PART = regex("[组箱团页摞号]|部分|其中")
 _OF_ALL = regex("[全会]场|大会|各组|[几两三四五]个组|汇总")
+_A_HEAP = regex(r"[×xX*＊](\d{1,4})\W?$|(\d{1,4})张")  # in the name of a sheet with one row
+_OF_A_BLOCK = regex("小计|本页")
 _MOST = 20  # labels in a sheet
 MORE_THAN_ISSUED = say("对照签了字的报告单：收回的票多于发出的、多于投票的人的，选举无效，把 issued、present 照实写上")
 RECOUNT = say("对照选票，查找漏录或多录的票；是这句话写错的，改正它")
@@ -39,7 +41,7 @@ _LONGEST = 200  # characters
 def more_void(grid: Grid, piles: Sequence[Pile], election: Election) -> Iterator[Problem]:
     """Warn where a sheet speaks of more void ballots than can be among the `piles` of its file, or of fewer than must
     (T857). Of one team's it is plainly speaking where its valid and void ballots add up to theirs."""
-    words = (grid.texts[code] for code in grid.texts.words)
+    words = (*_own_names(grid, piles, election), *(grid.texts[code] for code in grid.texts.words))
     notes = [text for text in words if "张" in text or (len(text) > 2 and _NONE.search(text))] + [*_labelled(grid)]
     told = [re.search(words, " ".join(notes)) for words in (_VALID, _VOID)] if notes else [None]
     ballots = sum(int(one[1]) for one in told if one) if all(told) else 0
@@ -81,6 +83,14 @@ def other_number(grid: Grid, piles: Sequence[Pile], election: Election) -> Itera
     elif all(one[2] for one in notes) and (void := sum(int(surely_void(pile).sum()) for pile in piles)):
         found = say("表里写着“{text}”，录入的票里有{count}张无效", text=notes[0][0], count=void)
         yield warning("T857", grid.place(), found, REMEDY)
+
+
+def _own_names(grid: Grid, piles: Sequence[Pile], election: Election) -> Iterator[str]:
+    """Yield the name of a pile's sheet, and that of its file where no other contest can be meant."""
+    if len(piles) == 1 and is_read(grid, [piles[0].batch]):
+        stem = PurePath(grid.file).stem
+        its_own = len(election.contests) == 1 or names_contest(stem, piles[0].contest)
+        yield from (as_stated(name) for name in (grid.sheet, stem * its_own) if "张" in name)
 
 
 def _labelled(grid: Grid) -> Iterator[str]:
@@ -145,13 +155,19 @@ def void_or_in_doubt(pile: Pile) -> Flags:
 
 
 def _nearly_its_own(grid: Grid, piles: Sequence[Pile], election: Election) -> Iterator[Problem]:
-    """Warn of a number of ballots that is a few off the number typed, unless others account for it (T857)."""
+    """Warn of a number of ballots that is a few off the number typed, unless others account for it; and of one that
+    is far greater, where the sheet has no other and it is neither the hall's nor that of all its ballots (T857)."""
     said = _said_of_the_pile(grid, piles) if piles else []
     numbers, typed = [number for _, number in said], [pile.batch.ballots for pile in piles]
     if said and {sum(numbers), *numbers}.isdisjoint({sum(typed), *typed}):
         alone = not election.title and sum(typed) >= most_ballots(piles[0].contest, election)
         most = 0 if alone else most_ballots(piles[0].contest, election)  # a trial knows the hall only by these rows
-        for text in [text for text, number in said if is_a_slip(number, typed[0], most)][:1]:
+        if said[1:] and all(_OF_A_BLOCK.match(text) for text, _ in said):
+            said = [("、".join(text for text, _ in said[:4]), sum(numbers))]
+        (words, noted), *others = said
+        of_more = others or noted == typed[0] * len(election.contests) or "累" in words
+        short = not of_more and falls_short(noted, sum(typed), most)
+        for text in [text for text, number in said if short or is_a_slip(number, typed[0], most)][:1]:
             found = say("表里写着“{text}”，这张表录入的是{count}张", text=text, count=typed[0])
             yield warning("T857", grid.place(), found, RECOUNT)
 
@@ -164,7 +180,10 @@ def _said_of_the_pile(grid: Grid, piles: Sequence[Pile]) -> list[tuple[str, int]
     rows = texts_around(grid, piles) if any(any(_sizes(note)) for note in notes) else ()
     names = tuple(who.name for pile in piles for who in pile.contest.candidates)
     around = [size for row in rows for size in _sizes(":".join(row.values())) if not size[0].startswith(names)]
-    return around or [size for name in (PurePath(grid.file).stem, grid.sheet) for size in _sizes(name, a_name=True)]
+    called = (PurePath(grid.file).stem, grid.sheet)
+    heaps = filter(None, map(_A_HEAP.search, called)) if piles[0].batch.ballots == 1 else ()
+    sizes = [size for name in called for size in _sizes(name, a_name=True)]
+    return around or sizes or [(heap.string, int(heap[1] or heap[2])) for heap in heaps]
 
 
 def _sizes(text: str, *, a_name: bool = False) -> Iterator[tuple[str, int]]:
@@ -192,3 +211,8 @@ def _sizes(text: str, *, a_name: bool = False) -> Iterator[tuple[str, int]]:
 def is_a_slip(noted: int, typed: int, most: int) -> bool:
     """Whether a number is meant for the ballots typed and is not theirs; `most` and above are the whole count's."""
     return 0 < 4 * abs(noted - typed) <= typed and not 0 < most <= noted
+
+
+def falls_short(noted: int, typed: int, most: int) -> bool:
+    """Whether the ballots typed are fewer, by however many, than a number that is not the whole count's."""
+    return 0 < typed < noted and not 0 < most <= noted

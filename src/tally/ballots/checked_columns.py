@@ -46,6 +46,8 @@ def against_checks(grid: Grid, headings: Headings, rows: Rows, pile: Pile) -> It
             wrong = ~sound & ~pile.void & (sound.any() | ~empty)  # where the valid ones are ticked, no tick says no
         elif asks in CHECKED:
             short = says(_SHORT.fullmatch) & _leave_a_seat(pile)
+            ones = says("1".__eq__)  # a tick where nearly all have it; beside a few it may flag them
+            sound |= ones if _FEW * (~ones).sum() <= len(rows) else False
             wrong = ~(sound | short | says(_agrees) | (unsound & pile.void))
             remedy = say("对照选票改好这一行，再把这一格改成“√”或清空")
             yield from left_unticked(grid, column, heading, rows[empty & ~pile.void].tolist(), len(rows))

@@ -121,6 +121,7 @@ def doubtful_signs(
         )
         problems.append(warning("T875", grid.place(), found, remedy))
     asked = holding([code for code in used if grid.texts[code].strip() == "?"])  # ？ is what people write
+    asked = asked[:, np.diff(rows, prepend=-1) != 0] if len(asked) else asked  # a cell is one, whatever its 张数
     if often(asked.any(axis=0)) >= (_MANY if grid.sheet else 1):  # a workbook loses none, unless it came from a text
         found = say("有{count}格是问号，多半是另存时丢了的符号（如✔）", count=int(np.count_nonzero(asked)))
         remedy = say("从原来的录入表计票（.xlsx），或对照选票补录；确是看不清的，写“无法辨认”")

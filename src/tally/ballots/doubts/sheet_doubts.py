@@ -109,6 +109,9 @@ def look_over(sheet: ReadSheet, reading: Reading, *, summed: bool) -> None:
     _tally_sheets(sheet, reading)
     _sorting_and_formulas(sheet, piles, reading)
     if piles:
+        quoted = " ".join(str(one.found) for one in words)
+        undone = not_mended(sheet.whole, piles, sheet.election.method.legend, own=True)
+        reading.problems += (one for one in undone if f"“{one.found.values['note']}”" not in quoted)
         reading.problems += _rows(sheet, piles)
         told = " ".join(str(one.found) for one in reading.problems[sheet.first_problem :] if one.code == "T885")
         lines = () if sheet.skip or sheet.exported else passed_over(sheet.grid, piles, sheet.parts[0].layout)
@@ -231,7 +234,6 @@ def _sorting_and_formulas(sheet: ReadSheet, piles: Sequence[Pile], reading: Read
 
 def _rows(sheet: ReadSheet, piles: Sequence[Pile]) -> Iterator[Problem]:
     election, grid, trial = sheet.election, sheet.grid, not sheet.election.title
-    yield from not_mended(sheet.whole, piles, election.method.legend, own=True)
     if trial or any(part.layout != "matrix" for part in sheet.parts):
         yield from (one for pile in piles for one in perhaps_two(grid, pile.contest, listed=not trial))
     if trial:  # no number from the box vouches for the rows

@@ -38,6 +38,7 @@ _AS_THIS, _ALIKE = (
 )
 _UNREAD = NEVER_READ | BOOKKEEPING | NOTES
 _SEVERAL = regex(rf"(?:共|计|合计|共计|有|以上|此票)*(?=[×xX*]|.*[张份票])[×xX*]?{_NUMBER}(?:张|份)?(?:选票|票)?")
+_A_RUN = regex(rf"第?(\d{{1,7}})号?[-—–~至到]第?(\d{{1,7}})[号张]?(?:选?票)?[都均全]?(?:{_SAME}|同)")
 _WITHHELD = regex(r"redact|aggregat|\*{2,}", re.IGNORECASE)
 
 
@@ -190,11 +191,16 @@ def several_in_remark(text: str) -> int:
 
     >>> [several_in_remark(text) for text in ("同样的6张", "共 6 张", "×6", "六张相同", "第6张", "补录1张", "6")]
     [6, 6, 6, 6, 0, 0, 0]
+    >>> [several_in_remark(text) for text in ("1-6号相同", "另有5张与此相同", "1-6号已核对")]
+    [6, 6, 0]
     """
     bare = fold(text)
+    if run := _A_RUN.fullmatch(bare):
+        return max(int(run[2]) - int(run[1]) + 1, 0)
     match = _SEVERAL.fullmatch(bare) or (_ALIKE.search(bare) and _BALLOTS.search(bare))
     number = match[1] if match else "1"
     ballots = int(number) if number.isdecimal() else number_in_words(number)
+    ballots += bool(match) and bare.startswith(("另有", "还有", "另外"))
     return ballots if ballots > 1 else 0
 
 

@@ -18,6 +18,7 @@ from tally.sheets.grid import Grid
 _MENDED = regex("已经?(改|更正|纠正|核)|有效|不(作废|按[无废])")
 _NUMBERS = regex(r"(\d{1,9})号(?![箱楼文令桌会机])|(?:票号|第)(\d{1,9})(?![\d页次组行列])")
 _SHOULD_BE = r"一?[格栏列]?(?:应?该?[为是]|改[为成]|更正为)([○×√]|不?赞成|弃权)"
+_IN_SHORT = r"(?:已?(?:改|更正)[为成]?|[○×√]?→)?([○×√]|不?赞成|弃权)(?![改→已误错])"  # behind a surname
 _TAKEN_BACK = regex("[误错原]|有效|不(作废|按|是)")  # 误录为无效票，已更正
 _NOT_VALID = regex(r"除.{2,30}外.{0,4}有效|(不是|并非)有效")
 _VALID = regex(r"号[^,，。;；]{0,12}(有效|不(作废|按[无废]))|(复核|[裁认]定|改判)[为是]?有效")
@@ -61,8 +62,12 @@ def _numbered(pile: Pile, numbers: Collection[object]) -> list[int]:
 def _differs(text: str, pile: Pile, ballot: int, legend: Legend) -> bool:
     """Whether a note gives a candidate another mark than the ballot has."""
     bare = "".join(map(fold, text))
+    surnames = [who.key[:1] for who in pile.contest.candidates]
     for at, who in enumerate(pile.contest.candidates):
-        if said := re.search(re.escape(who.key) + _SHOULD_BE, bare):
+        said = re.search(re.escape(who.key) + _SHOULD_BE, bare)
+        if not said and surnames.count(surnames[at]) == 1:
+            said = re.search(rf"(?<!\w){re.escape(surnames[at])}(?:{re.escape(who.key[1:])})?{_IN_SHORT}", bare)
+        if said:
             mark = WORDS.get(said[1], legend.meanings.get(said[1]))
             if mark is not None and pile.batch.marks[at, ballot] != mark:
                 return True

@@ -38,6 +38,14 @@ def test_the_last_bundle_is_the_first_one_sorted(size: int, said: str, tmp_path:
     assert (tmp_path / "out/result.json").exists() == (size < 20)
 
 
+@pytest.mark.parametrize("stacked", [False, True])
+def test_a_pile_turned_over_and_typed_again(stacked: bool, tmp_path: Path) -> None:
+    """Stacks that were halved and laid down from both ends mirror each other honestly."""
+    hall = a_hall()
+    first = sorted(hall[:40]) if stacked else hall[:40]
+    assert ("错误 T322" in in_one_sheet(tmp_path, [*first, *hall[40:80], *first[::-1]]).err) != stacked
+
+
 def test_people_may_say_that_they_are_two(tmp_path: Path) -> None:
     hall = a_hall()
     run = in_one_sheet(tmp_path, [*hall[:80], *sorted(hall[:40])], '[input]\ndistinct = ["ballots.xlsx"]\n')

@@ -137,8 +137,11 @@ def _unnamed(election: Election, parts: Parts, among: int) -> Iterator[Problem]:
             at, both = _both(again, ballots)
             found = say("第{second}张起的{count}张票，和 {other} 第{first}张起的一张张相同：这些行粘贴了两遍", **both)
             yield error(COPY, at.pile, found, _unless_other_rows(election, at.part))
-        elif again := again or turned_over(order, among):
+        elif again:
             yield _in_any_order(election, again, ballots)
+        elif again := turned_over(order, among):
+            certain = is_certain(order, again, among) and one_is_mixed(order, again)
+            yield _refused_if(_in_any_order(election, again, ballots), again, ballots, certain=certain)
         elif again := sorted_anew(orders, among):
             yield _sorted_copy(election, order, again, ballots, among)
         elif again := in_a_likely_place(order, among):

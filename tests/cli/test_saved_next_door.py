@@ -177,3 +177,20 @@ def test_counting_places_that_are_kept_inside_the_folder(tmp_path: Path) -> None
 def test_the_last_size_that_is_small(more: int, tmp_path: Path) -> None:
     (path := tmp_path / "b.csv").write_bytes(bytes(MOST_BYTES + more))
     assert is_small(path) == (not more)
+
+
+@pytest.mark.parametrize("changed", [False, True])
+def test_places_entries_beside_the_folder_are_found_again(changed: bool, tmp_path: Path) -> None:
+    folder, (head, *rows) = a_folder(tmp_path / "镇"), ballot_rows(TEN)
+    for name, own in (("一号", rows[:4]), ("二号", rows[4:])):
+        a_workbook(tmp_path / f"{name}.xlsx", {"党委委员": [head, *own]})
+        tally("count", f"../{name}.xlsx", "--partial", "--place", name, "--out", "../点", cwd=folder)
+    assert tally("merge", "../点", cwd=folder).status == 0
+    if changed:
+        a_workbook(tmp_path / "二号.xlsx", {"党委委员": [head, *rows[:6]]})
+    runs = [tally(*words, cwd=folder) for words in (("doubtful",), ("explain", "--ballot", 7), ("verify",), ("seal",))]
+    assert [run.status for run in runs] == [int(changed)] * 3 + [1], runs
+    assert ("T606  ../一号.xlsx、../二号.xlsx" in runs[-1].err) != changed  # the folder would travel without them
+    for entry in tmp_path.glob("*号.xlsx"):
+        entry.rename(folder / entry.name)
+    assert tally("seal", cwd=folder).status == changed

@@ -25,6 +25,7 @@ from tally.records.atomic import SEAL, write_atomically
 from tally.records.beside.edited_papers import keep_edited
 from tally.records.doctor import open_problems
 from tally.records.noted_count import told_otherwise
+from tally.records.places.next_door import left_outside
 from tally.records.printed.paper_index import papers_of_a_count, said_before
 from tally.records.publish import RECOUNT, recount_script
 from tally.records.questions.other_readings import other_settings
@@ -60,6 +61,7 @@ def seal_election(
     result = verify(folder / FILE, election)
     if not result.holds:
         raise Problems(result.problems)
+    refuse(left_outside(result.record, election.parent, folder))
     unchecked = refuse(earlier_votes(result.record, election.parent))
     later = built_on(election.parent, result.record["check_code"]).values()
     waiting = tuple(open_problems(result.record["contests"], {one["id"] for vote in later for one in vote["contests"]}))

@@ -21,6 +21,7 @@ from tally.records.as_recorded import as_recorded
 from tally.records.atomic import SEAL
 from tally.records.originals import FILE as ORIGINALS
 from tally.records.originals import laid_out, lying_at, original
+from tally.records.places.next_door import next_door
 from tally.records.publish import out_folder
 from tally.records.resaved.handled import is_handling, with_handling
 from tally.records.resaved.saved_again import (
@@ -57,7 +58,7 @@ def located(entry: Mapping[str, Any], folder: Path, beside: Path) -> Path | None
     places += [folder / file for file in named_files(folder / FILE) if PurePath(file).name == path.name]
     found = [file for file in dict.fromkeys(places) if file.is_file()]
     same = (file for file in found if _sha256(file) == entry["sha256"]) if len(found) > 1 else iter(found)
-    return next(same, found[0] if found else None)
+    return next(same, found[0] if found else next_door(entry, folder, beside))
 
 
 def _sha256(path: Path) -> str:

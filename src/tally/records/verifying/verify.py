@@ -23,6 +23,7 @@ from tally.records.count_election import count_election
 from tally.records.late_inputs import came_since
 from tally.records.originals import FILE as ORIGINALS
 from tally.records.originals import laid_out
+from tally.records.places.next_door import as_merged
 from tally.records.places.partial import remark_of
 from tally.records.publish import out_folder
 from tally.records.questions.about_the_elected import about_the_elected
@@ -157,6 +158,7 @@ def _verified(record: Mapping[str, Any], path: Path, found: Path, problems: Sequ
     except Problems as refused:
         why = (one for one in refused.problems if one.severity is not Severity.INFO)
         return Verification(record, 0, (*problems, *why))
+    again = as_merged(again, record, found.parent, path.parent)
     if later := _come_since(record, again):
         with laid_out(record, path.parent) as kept:
             if kept is not None:

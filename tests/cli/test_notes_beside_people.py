@@ -83,3 +83,10 @@ def test_a_small_list_beside_the_roster(label: str, said: bool, tmp_path: Path) 
 @pytest.mark.parametrize("heading", ["提名人", "现任职务"])
 def test_one_word_of_leaving_in_any_column(heading: str, word: str, warned: bool, tmp_path: Path) -> None:
     assert ("T279" in counted(tmp_path, heading, "镇党委", "一支部", word, "二支部").err) == warned
+
+
+@pytest.mark.parametrize("foot", ["以下余白", "代表团团长", "代表团团长签字", "监督人", "组织委员", "实有"])
+def test_a_foot_in_the_column_of_names_is_nobody(foot: str, tmp_path: Path) -> None:
+    a_workbook(a_folder(tmp_path) / "candidates.xlsx", {"党委委员": [("姓名",), *zip(SIX[:3]), (foot,)]})
+    run = tally("verify-margin", cwd=tmp_path)
+    assert (run.status, "候选人3名" in run.out + run.err) == (1, True), run

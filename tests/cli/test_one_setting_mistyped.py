@@ -175,3 +175,14 @@ def test_more_on_leave_than_are_absent(present: int, said: str, tmp_path: Path) 
     edit_settings(a_whole_folder(tmp_path, entitled=11), ("present = 10", f"present = {present}\nleave = 2"))
     run = count(tmp_path)
     assert (run.err.count("错误 T505"), said in run.err) == (1, True), run.err
+
+
+@pytest.mark.parametrize("day", ["2026/11/20", "2026.11.20"])
+def test_a_day_in_quotes_that_could_stand_no_other_way(day: str, tmp_path: Path) -> None:
+    edit_settings(a_whole_folder(tmp_path), ("2026-11-20", f'"{day}"'))
+    assert count(tmp_path, "--json").json["election"]["date"] == "2026-11-20"
+
+
+@pytest.mark.parametrize("chiefs", ["罗白云、丙三", "丙三，罗白云"])
+def test_a_candidate_among_two_chief_scrutineers(chiefs: str, tmp_path: Path) -> None:
+    assert "错误 T406" in count(a_whole_folder(tmp_path, extra=f'[officers]\nchief_scrutineer = "{chiefs}"')).err

@@ -13,7 +13,7 @@ from tally.names.normalise import normalise
 from tally.rules.book import RuleBook
 
 # Several people in one text, or 同志 behind a name. A space or 和 after a single character is within a name.
-_BETWEEN = regex(r"\s*同志|[/／]|(?<=\w\w)(?:\s+|[和及与])(?=\w\w)(?![^（(]*[）)])")
+_BETWEEN = regex(r"\s*同志|[/／、，,；;]|(?<=\w\w)(?:\s+|[和及与])(?=\w\w)(?![^（(]*[）)])")
 
 
 def officer_problems(book: RuleBook, officers: Officers, contests: Sequence[Contest]) -> Iterator[tuple[Problem, str]]:

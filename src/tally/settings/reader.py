@@ -217,6 +217,7 @@ class Reader:
             return number
         quoted = isinstance(written, str) and not is_of(key.type, written)
         in_words = not str(written).isascii()  # "9名", "2026年12月19日": TOML lets them stand only in quotes
+        in_words |= key.type is datetime.date and "-" not in str(written)  # and so "2026/12/19"
         quoted = quoted and (plain_path(path) in self.mistyped or in_words)
         if quoted and (value := unquoted(written)) != UNREAD and is_of(key.type, value):
             self.read_as(path, f'"{written}"', as_shown(value))

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 from random import Random
 
 import pytest
 
-from building import NAMES, TEN, a_folder, a_whole_folder, a_workbook, ballot_rows
+from building import NAMES, TEN, a_folder, a_whole_folder, a_workbook, ballot_rows, edit_settings
 from running import tally
 
 HEAPS = [("票号", *NAMES, "张数", "整票无效", "备注"), (1, *"○○○×", 20, "", ""), (3, *"○○×○", 6, "有记号", "其中1张")]
@@ -74,3 +75,32 @@ def test_a_number_that_is_not_there_comes_before_the_row_of_totals(tmp_path: Pat
     rows = [row for row in ballot_rows(TEN) if row[0] != 4]
     a_workbook(a_folder(tmp_path) / "b.xlsx", {"党委委员": [*rows, ("合计", 9, 10, 7, 3)]})
     assert "→ 已录入b.xlsx 9张；没有票号4；" in tally("count", "b.xlsx", cwd=tmp_path).err
+
+
+def test_one_line_for_a_strange_sign_and_an_unread_one(tmp_path: Path) -> None:
+    said = tally("count", a_whole_folder(tmp_path, ["●●●×"] * 6 + ["●●-×"] * 4) / "ballots.xlsx").err
+    assert any('"-" =' in line and '"●" =' in line for line in said.splitlines()), said
+
+
+@pytest.mark.parametrize("adopted", [False, True])
+def test_a_bare_name_is_asked_about_unless_the_method_has_spoken(adopted: bool, tmp_path: Path) -> None:
+    rows = ballot_rows([[*"○○××", "钱夏至"], *TEN[1:]], ("票号", *NAMES, "另选他人"))
+    a_workbook(a_folder(tmp_path) / "b.xlsx", {"党委委员": rows})
+    edit_settings(tmp_path, *[('writein_unmarked = "abstain"', "")] * (not adopted))
+    said = tally("count", "b.xlsx", cwd=tmp_path).err
+    assert ("错误 T682" in said, "只写姓名算什么" in said) == (True, not adopted)
+
+
+@pytest.mark.parametrize("bare", [1, 7])
+def test_a_new_folder_does_not_settle_bare_names_unasked(bare: int, tmp_path: Path) -> None:
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": ballot_rows([[*"○○××", "钱夏至"]] * bare + ["○○○×"] * (10 - bare))})
+    said = tally("init", "样板镇", "--from", "b.xlsx", "--seats", 3, cwd=tmp_path).err
+    assert ("暂写了 writein_unmarked" in said) == (bare == 7), said
+
+
+def test_plus_and_minus_one_get_a_line_to_paste(tmp_path: Path) -> None:
+    said = tally("count", a_whole_folder(tmp_path, [[1, 1, 1, -1]] * 6 + [[1, 1, 0, -1]] * 4) / "ballots.xlsx").err
+    line = next(found for found in re.findall(r"typed = \{.*?\}", said))
+    edit_settings(tmp_path, ("[method]", f"[input]\n{line}\n[method]"))
+    people = tally("count", "ballots.xlsx", "--json", cwd=tmp_path).json["contests"][0]["candidates"]
+    assert [(who["approve"], who["oppose"]) for who in people] == [(10, 0), (10, 0), (6, 0), (0, 10)]

@@ -235,7 +235,7 @@ def _marks(
         return marks, folded, asked + doubtful_signs(grid, ballots, headings.candidates, used, method, seats)
     opposed, approved = (mark in meaning[used] for mark in (Mark.OPPOSE, Mark.APPROVE))
     odd = marks == _UNREAD
-    if not (opposed or approved) and often(odd.any(axis=0)) and often((marks == Mark.FOREIGN).any(axis=0)):
+    if not approved and often(odd.any(axis=0)) and often((marks == Mark.FOREIGN).any(axis=0)):
         odd |= marks == Mark.FOREIGN  # √ and 0 are one typist's signs, and one line settles both
     cells = np.argwhere(odd.T)  # by ballot, then by candidate, as people look for them
     empty = any(not grid.texts[code].strip() for code in used)

@@ -13,6 +13,7 @@ from tally.domain.regex import regex
 # What typists write for the three answers, in sets that are used together.
 _SETS: Sequence[Sequence[tuple[str, Mark]]] = (
     (("1", Mark.APPROVE), ("2", Mark.OPPOSE), ("3", Mark.ABSTAIN)),
+    (("1", Mark.APPROVE), ("-1", Mark.OPPOSE), ("0", Mark.ABSTAIN)),
     (("1", Mark.APPROVE), ("0", Mark.OPPOSE)),
     (("√", Mark.APPROVE), ("×", Mark.OPPOSE)),
     (("是", Mark.APPROVE), ("否", Mark.OPPOSE)),
@@ -56,7 +57,7 @@ def typed_signs(signs: Collection[str], legend: Legend) -> Mapping[str, Mark]:
     found: dict[str, Mark] = {}
     for together in _SETS:
         seen = [known[sign] for sign, _ in together if sign in known and known[sign] not in found]
-        if not seen or (len(together) == 3 and not {"2", "3"} & own):  # 1 alone does not tell 1, 0 from 1, 2, 3
+        if not seen or (len(together) == 3 and {*seen} <= {"0", "1"}):  # these do not tell 1, 0 from a set of three
             continue
         as_typed = str.lower if seen[0].islower() else str.title if seen[0].istitle() else str
         for upper, mark in together:

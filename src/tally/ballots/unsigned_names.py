@@ -54,11 +54,17 @@ def without_signs(
     knows what was drawn."""
     without = {headings.names[position] for position in headings.names.keys() - headings.signs.keys()}
     unheaded = [cell for cell in cells if cell[1] in without] if counts_as != "approve" else []
-    return each(unheaded, lambda cell: _no_signs(grid, headings.row, *cell))
+    return each(unheaded, lambda cell: _no_signs(grid, headings.row, *cell, unsaid=counts_as is None))
 
 
-def _no_signs(grid: Grid, heading_row: int, row: int, column: int) -> Problem:
+def _no_signs(grid: Grid, heading_row: int, row: int, column: int, *, unsaid: bool) -> Problem:
     heading = grid.text(heading_row, column).strip() or WRITE_IN
     found = say("写有姓名“{name}”，却没有录入旁边符号的一列", name=grid.text(row, column).strip()[:20])
     remedy = say("在这一列后面加“{heading}符号”一列，照选票录入姓名旁的符号；票上没有画的留空", heading=heading)
+    if unsaid:
+        remedy = say(
+            '{remedy}。只写姓名算什么？选举办法规定算赞成的，不用加列，写 writein_unmarked = "approve"',
+            remedy=remedy,
+            heading=heading,
+        )
     return error("T682", grid.place(row, column), found, remedy, "w4")

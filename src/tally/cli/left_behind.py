@@ -28,10 +28,14 @@ from tally.records.beside.workbooks import too_wide
 from tally.records.count_election import count_election
 from tally.records.lying_about import TEXTS, put_by_people, rooms, unread_texts
 from tally.records.questions.not_on_the_ballot import added_last, empty_columns, hardly_chosen, not_printed
+from tally.records.questions.withheld_approvals import is_of_bare_names, withheld_approvals
 from tally.records.vote_chain import seen_from
 from tally.sheets.small_files import is_small
 from tally.sheets.workbook import open_workbook
 
+_TAKEN_TO_ABSTAIN = say(
+    'election.toml 里暂写了 writein_unmarked = "abstain"（算弃权）。只写姓名算什么，计票以前照选举办法核对这一行'
+)
 _TAKE_IT_ALONG = say("是这次选举的，放进选举目录，计票时就会核对；用不着的，不用管")
 
 
@@ -80,6 +84,9 @@ def _as_a_trial_would(found: BallotsAlone, new: NewElection, known: Sequence[Pat
         )
         yield from {name: one for one in people if (name := one.found.values["name"]) not in asked}.values()
         yield from (one for one in canvass.remarks if one.code == "T878")
+        yield from (
+            replace(one, remedy=_TAKEN_TO_ABSTAIN) for one in withheld_approvals(canvass) if is_of_bare_names(one)
+        )
         pictures = (path for path in called_corrections(canvass) if path.suffix.lower() not in SHEETS | TEXTS)
         for path in (path for path in pictures if path.resolve() not in told):
             behind = say("{found}；这个文件没有复制到选举目录", found=say("名称像是对选票的更正"))

@@ -19,6 +19,7 @@ import pytest
 from building import NAMES, a_contest, a_folder, a_whole_folder, a_workbook, an_election, ballot_rows, canvassed
 from running import tally
 from tally.counting.rulings import settle
+from tally.domain.ballot import VOID_REASONS, VoidReason
 from tally.domain.check_code import canonical, check_code
 from tally.domain.ruling import ReadAs, Ruling
 from tally.records.publish import recount_script
@@ -58,6 +59,15 @@ def test_every_sample_agrees(sample: str, tmp_path: Path) -> None:
     tally("count", folder / "ballots.xlsx")
     status, out = recount(folder)
     assert (status, out.splitlines()[-1]) == (0, "复核一致")
+
+
+def test_a_void_ballot_keeps_its_reason_when_one_of_its_illegible_cells_is_ruled() -> None:
+    election = an_election(a_contest(2, "ABC"), present=1)
+    rows = [["票号", *"ABC", "整票无效"], ["1", *"？？？", "有记号"]]
+    ruling = Ruling("committee", "1", "A", ReadAs.UNCLEAR, "样例", "字迹不清", candidate=0)
+    batch = settle(a_pile(election, rows), election.contests[0], election.method, None, [ruling]).batch
+    assert VOID_REASONS[batch.void[0] - 1] is VoidReason.MARKED
+    assert recounted(make_record(canvassed(election, batch), [], rulings=[ruling]), rows, election) == []
 
 
 def test_two_hundred_random_elections_agree() -> None:

@@ -124,7 +124,7 @@ def settle(
             found = say("票号{ballot}裁定有效，却没有录入符号，按空白票计", ballot=ruled[0].ballot)
             problems.append(warning("T684", ruled[0].place, found, say("照选票补录这张票的符号；确是空白票的，不用改")))
         still = np.isin(marks[:, ballot], (Mark.ILLEGIBLE, Mark.SETTLED)).all()
-        if blind and still and not names[ballot] and not any(ruling.whole for ruling in ruled):
+        if blind and still and not (names[ballot] or void[ballot] or any(ruling.whole for ruling in ruled)):
             void[ballot] = VOID_REASONS.index(VoidReason.UNREADABLE) + 1  # b5, whoever found it so
     problems += unprovided((name for own in signed.values() for name in own), marks, void, contest, method)
     problems += (*valid_anyway(batch, contest, by_ballot), *meant_for_a_cell(marks, contest, by_ballot))

@@ -180,12 +180,13 @@ def test_the_last_size_that_is_small(more: int, tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("changed", [False, True])
-def test_places_entries_beside_the_folder_are_found_again(changed: bool, tmp_path: Path) -> None:
+@pytest.mark.parametrize("out", ["../点", "out"])
+def test_places_entries_beside_the_folder_are_found_again(out: str, changed: bool, tmp_path: Path) -> None:
     folder, (head, *rows) = a_folder(tmp_path / "镇"), ballot_rows(TEN)
     for name, own in (("一号", rows[:4]), ("二号", rows[4:])):
         a_workbook(tmp_path / f"{name}.xlsx", {"党委委员": [head, *own]})
-        tally("count", f"../{name}.xlsx", "--partial", "--place", name, "--out", "../点", cwd=folder)
-    assert tally("merge", "../点", cwd=folder).status == 0
+        tally("count", f"../{name}.xlsx", "--partial", "--place", name, "--out", out, cwd=folder)
+    assert tally("merge", out, cwd=folder).status == 0
     if changed:
         a_workbook(tmp_path / "二号.xlsx", {"党委委员": [head, *rows[:6]]})
     runs = [tally(*words, cwd=folder) for words in (("doubtful",), ("explain", "--ballot", 7), ("verify",), ("seal",))]

@@ -10,18 +10,16 @@ from typing import Any
 from tally.domain.message import say
 from tally.domain.problem import Problem, error
 from tally.records.journal import sha256
+from tally.records.places.partial import SUFFIX
 from tally.records.places.place_codes import PLACES
 
 
 def next_door(entry: Mapping[str, Any], folder: Path, beside: Path) -> Path | None:
     """Return such an input of the record `beside`, if it is as it was counted and the `folder` has none of its name."""
     name = entry["path"]
-    if (
-        entry["role"] != "ballots"
-        or Path(name).name != name
-        or (folder / name).exists()
-        or not (beside / PLACES).is_dir()
-    ):
+    if entry["role"] != "ballots" or Path(name).name != name or (folder / name).exists():
+        return None
+    if not (beside / PLACES).is_dir() and not any(beside.glob(f"*{SUFFIX}")):  # nothing was merged
         return None
     file = folder.resolve().parent / name
     return file if file.is_file() and sha256(file) == entry["sha256"] else None

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import shutil
 from pathlib import Path
 
 import pytest
@@ -107,7 +108,7 @@ def test_a_paper_edited_where_it_was_printed_to(out: str, edited: bool, tmp_path
     assert (f"T889  打印/{paper.name}" in tally("count", "ballots.xlsx", cwd=folder).err) == (edited and out == "打印")
     a_workbook(folder / "ballots.xlsx", {"党委委员": ballot_rows([*TEN[:9], TEN[0]])})
     assert tally("count", "ballots.xlsx", cwd=folder).status == 0
-    assert ("留在 改过的文书/" in tally(*report, cwd=folder).err) == edited
+    assert (f"留在 {out}/改过的文书/" in tally(*report, cwd=folder).err) == edited
     assert paper.read_bytes() != theirs
     assert [path.read_bytes() for path in (folder / out).glob("改过的文书/*")] == [theirs] * edited
     assert [tally(command, cwd=folder).status for command in ("seal", "verify")] == [0, 0]
@@ -121,3 +122,15 @@ def test_the_usual_folder_named_in_full_is_no_other(tmp_path: Path) -> None:
         said += tally("report", "--only", "D11", "--format", "txt", "--out", "打印/../out", cwd=tmp_path).err
         assert "T889" not in said
         assert "别的文件夹" not in said
+
+
+@pytest.mark.parametrize("edited", [False, True])
+@pytest.mark.parametrize("first", ["out", "打印"])
+def test_a_folder_of_papers_that_was_copied(first: str, edited: bool, tmp_path: Path) -> None:
+    folder, report = a_whole_folder(tmp_path / "样板镇"), ("report", "--only", "D11", "--format", "txt", "--out")
+    tally("count", "ballots.xlsx", cwd=folder)
+    tally(*report, first, cwd=folder)
+    (paper,) = Path(shutil.copytree(folder / first, tmp_path / "U盘")).glob("D11*")
+    paper.write_bytes(theirs := paper.read_bytes() + "监票人：罗白云".encode() * edited)
+    tally(*report, "../U盘", cwd=folder)
+    assert [path.read_bytes() for path in tmp_path.glob("U盘/改过的文书/*")] == [theirs] * edited

@@ -2,17 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Container, Iterable, Iterator
+from contextlib import suppress
 from itertools import islice
 from pathlib import Path
 
 from tally.domain.message import say
-from tally.domain.problem import Problem, warning
+from tally.domain.problem import Problem, Problems, warning
 from tally.records import journal
 from tally.records.atomic import SEAL, write_atomically
 from tally.records.lying_about import TEXTS, rooms
 from tally.records.printed.paper_index import known_papers
-from tally.records.put_out import journalled
+from tally.records.put_out import journalled, put_out
 from tally.records.vote_chain import OUT, seen_from
 
 EDITED = "改过的文书"  # beside out/, in which nothing may lie that the program has not printed
@@ -27,27 +28,32 @@ def keep_edited(names: Iterable[str], folder: Path) -> list[Problem]:
     so (T889)."""
     known = {} if (folder / SEAL).exists() else known_papers(folder)
     reopened = bool(known and journal.sealed_by(folder))  # sealing printed its record (D16), and noted it in no index
-    printed = {name: known[name].get("sha256") for name in names if name in known and not (reopened and "D16" in name)}
-    return _kept(printed, folder, folder.absolute().parent)
+    ours = [name for name in names if name in known and not (reopened and "D16" in name)]
+    return _kept(ours, [known[name].get("sha256") for name in ours], folder, folder.absolute().parent / EDITED, EDITED)
 
 
-def keep_edited_elsewhere(names: Iterable[str], directory: Path, election: Path) -> list[Problem]:
-    """Do the same in a `directory` that `--out` names, by what the journal in the `election`'s folder knows of it."""
-    here = directory.resolve()
-    known = {path.name: digest for path, digest in journalled(election).items() if path.parent.resolve() == here}
-    return _kept({name: known[name] for name in names if known.get(name)}, directory, directory)
+def keep_edited_elsewhere(names: Iterable[str], directory: Path, out: Path) -> list[Problem]:
+    """Do the same in a `directory` that `--out` names. It may be a copy of the `out` folder, or have been renamed: so
+    a paper there is the program's if it is as that was ever printed, wherever to."""
+    printed = [(name, noted.get("sha256")) for home in (out, directory) for name, noted in known_papers(home).items()]
+    with suppress(Problems):  # no journal
+        printed += ((one.name, one.sha256) for one in put_out(journal.read(out)) if one.sha256)
+    ours = [name for name in names if name in dict(printed)]
+    return _kept(
+        ours, [digest for _, digest in printed], directory, directory / EDITED, (directory / EDITED).as_posix()
+    )
 
 
-def _kept(printed: Mapping[str, object], folder: Path, home: Path) -> list[Problem]:
-    """Copy the papers in a folder that have no longer the hash with which they were `printed` below a `home`."""
+def _kept(names: Iterable[str], printed: Container[object], folder: Path, aside: Path, shown: str) -> list[Problem]:
+    """Copy the papers in a folder that have no hash with which one was `printed` into the folder `aside`."""
     said = []
-    for path in (folder / name for name in printed if name.endswith(_EDITABLE)):
-        if path.is_file() and (now := journal.sha256(path)) != printed[path.name]:
-            kept = (home / EDITED / path.name).with_stem(f"{path.stem}-{now[:6]}")
-            kept.parent.mkdir(exist_ok=True)
+    for path in (folder / name for name in names if name.endswith(_EDITABLE)):
+        if path.is_file() and (now := journal.sha256(path)) not in printed:
+            kept = (aside / path.name).with_stem(f"{path.stem}-{now[:6]}")
+            aside.mkdir(exist_ok=True)
             write_atomically(kept, path.read_bytes())
             found = say(
-                "这份文书与上一次打印的不同，现在重新打印了；原来的那一份留在 {path}", path=f"{EDITED}/{kept.name}"
+                "这份文书与上一次打印的不同，现在重新打印了；原来的那一份留在 {path}", path=f"{shown}/{kept.name}"
             )
             said.append(warning("T889", path.name, found, _IN_THE_ENTRY))
     return said

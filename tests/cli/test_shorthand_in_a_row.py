@@ -37,3 +37,16 @@ def test_one_question_mark_on_a_heap_is_no_lost_sign(tmp_path: Path) -> None:
     a_workbook(a_folder(tmp_path, present=20) / "票.xlsx", {"党委委员": heaps})
     run = tally("count", "票.xlsx", cwd=tmp_path)
     assert ("核验码" in run.out, "T855" in run.err) == (True, False)
+
+
+def test_a_run_of_which_each_has_its_row(tmp_path: Path) -> None:
+    rows = ballot_rows([[*TEN[0], "", "", "", "1-6号相同"], *TEN[1:]])
+    a_workbook(a_folder(tmp_path) / "票.xlsx", {"党委委员": rows})
+    assert tally("count", "票.xlsx", cwd=tmp_path).status == 0
+
+
+@pytest.mark.parametrize(("times", "refused"), [(6, False), (7, True)])
+def test_so_many_more_beside_the_size_of_the_heap(times: int, refused: bool, tmp_path: Path) -> None:
+    heaps = [("张数", *NAMES, "备注"), (times, *"○○○×", "另有5张与此相同"), (10 - times, *"○○×○")]
+    a_workbook(a_folder(tmp_path) / "票.xlsx", {"党委委员": heaps})
+    assert ("错误 T385" in tally("count", "票.xlsx", cwd=tmp_path).err) == refused

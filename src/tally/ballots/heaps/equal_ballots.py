@@ -39,6 +39,7 @@ _AS_THIS, _ALIKE = (
 _UNREAD = NEVER_READ | BOOKKEEPING | NOTES
 _SEVERAL = regex(rf"(?:共|计|合计|共计|有|以上|此票)*(?=[×xX*]|.*[张份票])[×xX*]?{_NUMBER}(?:张|份)?(?:选票|票)?")
 _A_RUN = regex(rf"第?(\d{{1,7}})号?[-—–~至到]第?(\d{{1,7}})[号张]?(?:选?票)?[都均全]?(?:{_SAME}|同)")
+_BESIDES = ("另", "还有", "其余")  # so many more than this one
 _WITHHELD = regex(r"redact|aggregat|\*{2,}", re.IGNORECASE)
 
 
@@ -152,9 +153,19 @@ def several_in_one(grid: Grid, headings: Headings, rows: Rows, numbers: Sequence
         (row, column, ballots, text)
         for row, (column, ballots, text) in sorted(said.items())
         if (_times(grid.text(row, times)) if times is not None else 1)
-        not in (ballots, ballots + text.startswith(("另", "还有", "其余")))
+        not in (ballots, ballots + text.startswith(_BESIDES))
+        and not (_A_RUN.fullmatch(fold(text)) and _equal_rows(grid, headings, rows, row) >= ballots)
     ]
     return each(wrong, lambda row: _several(grid, times, *row))
+
+
+def _equal_rows(grid: Grid, headings: Headings, rows: Rows, row: int) -> int:
+    """Return how many rows running, this one among them, have its marks: each of them may have been typed."""
+    at = int(np.searchsorted(rows, row))
+    near = rows[max(at - MOST_KINDS, 0) : at + MOST_KINDS]
+    cells = grid.codes[np.ix_(headings.candidates, near)]
+    runs = np.cumsum(np.concatenate([[False], (cells[:, 1:] != cells[:, :-1]).any(axis=0)]))
+    return int(np.count_nonzero(runs == runs[min(at, MOST_KINDS)]))
 
 
 def _heaps_by_label(grid: Grid, column: int, rows: Rows) -> dict[int, tuple[int, int, str]]:
@@ -178,7 +189,7 @@ def left_empty(table: Grid, batch: Batch) -> Iterator[Problem]:
 
 
 def _several(grid: Grid, times: int | None, row: int, column: int, ballots: int, text: str) -> Problem:
-    found = say("“{text}”像是说这一行有{count}张票", text=quoted(text), count=ballots)
+    found = say("“{text}”像是说这一行有{count}张票", text=quoted(text), count=ballots + text.startswith(_BESIDES[:2]))
     remedy = say("几张同样的票录在一行的，加“张数”一列，填这一行有几张；只是一张的，改写这一格")
     if times is not None:
         found = say("{found}，“张数”却是{times}", found=found, times=grid.text(row, times).strip()[:20] or 1)
@@ -191,8 +202,8 @@ def several_in_remark(text: str) -> int:
 
     >>> [several_in_remark(text) for text in ("同样的6张", "共 6 张", "×6", "六张相同", "第6张", "补录1张", "6")]
     [6, 6, 6, 6, 0, 0, 0]
-    >>> [several_in_remark(text) for text in ("1-6号相同", "另有5张与此相同", "1-6号已核对")]
-    [6, 6, 0]
+    >>> [several_in_remark(text) for text in ("1-6号相同", "1-6号已核对")]
+    [6, 0]
     """
     bare = fold(text)
     if run := _A_RUN.fullmatch(bare):
@@ -200,7 +211,6 @@ def several_in_remark(text: str) -> int:
     match = _SEVERAL.fullmatch(bare) or (_ALIKE.search(bare) and _BALLOTS.search(bare))
     number = match[1] if match else "1"
     ballots = int(number) if number.isdecimal() else number_in_words(number)
-    ballots += bool(match) and bare.startswith(("另有", "还有", "另外"))
     return ballots if ballots > 1 else 0
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from pathlib import Path
 from random import Random
@@ -58,10 +59,12 @@ def test_a_hint_that_opens_at_every_cell(codes: str, tmp_path: Path) -> None:
     "figures",
     [
         [["另选他人", "赞成", "不赞成"], ["钱夏至", 0, 1], ["赵冬至", 0, 1]],
+        [["序号", "含义", "代码"], [1, "不赞成", 0], [2, "赞成", 1]],
+        [["赞成", 1, "不赞成", 0]],
         [["流动票箱：赞成0票，反对1票"]],
         [["第1组画圈的在左边，第0号是样票，画叉的在右边"]],
     ],
 )
-def test_small_figures_are_no_key(figures: Sequence[Sequence[object]], tmp_path: Path) -> None:
+def test_what_is_no_other_key(figures: Sequence[Sequence[object]], tmp_path: Path) -> None:
     a_workbook(tmp_path / "票.xlsx", {"党委委员": ROWS, "说明": figures})
-    assert "T878" not in said(tmp_path)
+    assert not re.search("T878|像是选票", said(tmp_path))

@@ -27,6 +27,7 @@ from tally.ballots.notes.own_words import headless, other_cover, other_key_aside
 from tally.ballots.notes.plain_rows import without_plain_rows
 from tally.ballots.notes.registers import unread_register
 from tally.ballots.notes.said_mended import not_mended
+from tally.ballots.notes.sign_keys import code_table
 from tally.ballots.notes.spread_notes import spread_notes
 from tally.ballots.notes.stray_names import stray_names
 from tally.ballots.other_sheets import (
@@ -60,7 +61,7 @@ def against_the_piles(reading: Reading, election: Election) -> list[Problem]:
         else:
             problems += (notes := notes_on(grid, piles, election, own_names(election) if reading.piles else None))
             problems += stray_names(grid, reading.piles, election.contests, said=notes) if not reading.refused else ()
-            problems += headless(grid, election) if reading.piles else ()
+            problems += headless(grid, election) if reading.piles and not any(code_table(grid)) else ()
             problems += noted_beside(grid) if piles else ()
             problems += (*not_mended(grid, piles, election.method.legend, own=False), *numbered_on(grid, piles))
             if grid.sheet == COVER:

@@ -53,10 +53,10 @@ def keys_in(grid: Grid, name: str = "") -> Iterator[str]:
     words = (*called, *map(grid.texts.__getitem__, grid.texts.words))
     # 赞成 alone explains nothing.
     yield from (text for text in words if len(text) > 2 and (_EXPLAINS.search(text) or _paired(text)))
-    yield from (*grid.margins, *grid.hints, *_code_table(grid))
+    yield from (*grid.margins, *grid.hints, *code_table(grid))
 
 
-def _code_table(grid: Grid) -> Iterator[str]:
+def code_table(grid: Grid) -> Iterator[str]:
     """Yield as a sentence a table that has one cell for approving and one for opposing, each beside its code."""
     said = {code: found for code in grid.texts.words if (found := _AN_ANSWER.fullmatch(fold(grid.texts[code][:12])))}
     cells = np.argwhere(grid.among([*said])[grid.codes])[:5].tolist() if 1 < len(said) < 5 else []
@@ -68,7 +68,9 @@ def _code_table(grid: Grid) -> Iterator[str]:
         goes_on = down + right > 0 and any(
             _code_at(grid, row + 2 * down, at + 2 * right, r"(\d+)") for row, at in codes
         )
-        if len(pairs) == len({*dict(pairs)}) == len({*dict(pairs).values()}) == 2 and not goes_on:
+        top, column = min(answers, default=(0, 0))
+        numbered = not down and top > 0 <= column + right and grid.text(top - 1, column + right).strip() == "序号"
+        if not numbered and len(pairs) == len({*dict(pairs)}) == len({*dict(pairs).values()}) == 2 and not goes_on:
             yield ",".join(f"{code}={'赞成' if approves else '不赞成'}" for code, approves in sorted(pairs))
 
 

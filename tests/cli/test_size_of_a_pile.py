@@ -69,3 +69,36 @@ def test_the_number_on_a_team_s_cover(collected: int, warned: bool, tmp_path: Pa
     a_workbook(a_folder(tmp_path, present=30) / "一组.xlsx", {"封面": cover, "党委委员": [head, *rows[:10]]})
     a_workbook(tmp_path / "二组.xlsx", {"党委委员": [head, *rows[10:]]})
     assert ("这张表录入的是10张" in tally("count", "一组.xlsx", "二组.xlsx", cwd=tmp_path).err) == warned
+
+
+@pytest.mark.parametrize("typed", [120, 112, 80])
+@pytest.mark.parametrize(
+    ("file", "title"),
+    [("票", "选票总数 120"), ("票", "投票人数：120"), ("票", "共120份"), ("党委选票120票", ""), ("党委选票1-120", "")],
+)
+def test_the_hall_in_other_words_is_one_message(file: str, title: str, typed: int, tmp_path: Path) -> None:
+    a_workbook(tmp_path / f"{file}.xlsx", {"党委委员": [*[(title,)] * bool(title), *pile(typed)]})
+    said = tried(tmp_path)
+    assert said.count("注意 T857") + said.count("注意 T878") == (typed < 120), said
+
+
+@pytest.mark.parametrize(
+    ("file", "foot"),
+    [
+        ("第43-80张", ()),
+        ("0110张丽", ()),
+        ("票", ("合计（38张）", "sums")),
+        ("票", ("小计（第1-38张）", "sums")),
+        ("票", ("合计", "38张")),
+        ("票", ("以下余白",)),
+        ("票", ("监督人：罗白云",)),
+        ("票", ("代表团团长：罗白云",)),
+    ],
+)
+def test_a_whole_pile_is_left_in_peace(file: str, foot: tuple[str, ...], tmp_path: Path) -> None:
+    ballots = Random(1).sample([*Random(1).choices(TEN[:9], k=37), TEN[9]], 38)  # 甲一 has all but one
+    sums = [column.count("○") for column in zip(*ballots, strict=True)]
+    last = (foot[0], *sums) if "sums" in foot else foot
+    a_workbook(tmp_path / f"{file}.xlsx", {"党委委员": [*ballot_rows(ballots), last]})
+    said = tried(tmp_path)
+    assert ("注意" in said, "错误" in said) == (False, False), said

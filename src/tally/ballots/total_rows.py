@@ -23,7 +23,9 @@ _FIGURES = regex(  # what a row of results is called where a 票号 would stand
     rf"|[减扣]除?:?(无效|废)票|[上前]一?页{_ADDED_UP}"
     "|(手工|人工|电脑|黑板|唱票|复核|复点)+(合计|统计|汇总|计票|得票|结果|票数?|数)?"
 )
-_OF_WHAT = regex(r"(?<=.)\(((不?赞成|不?同意|反对|弃权|得)票?数?|票数|(单位:)?[张票人个○×√])\)$")
+_OF_WHAT = regex(
+    r"(?<=.)\(((不?赞成|不?同意|反对|弃权|得)票?数?|票数|(单位:)?[张票人个○×√]|共?\d+[张份]|第?\d+[-—~至]\d+[张号]?)\)$"
+)
 _SHORT_LABELS = frozenset({*"○×√空", "差额", "差数"})
 CHECK_OF_TOTALS = regex("(核对|校验)(结果|情况)?[:：]?")  # right below totals
 _SO_MANY = regex(r"\d[人名]|1\d[人名]")

@@ -106,9 +106,16 @@ def under_names(grid: Grid, contest: Contest) -> Iterator[Found]:
             labels = [*enumerate(texts[: min(columns)])]
             answers = (at for at, text in labels if kind_of(text) in WITHHELD)  # 不赞成 | 合计
             label = next(answers, next((at for at, text in labels if SUMS_UP.search(text) or called_sums(text)), None))
+            if _is_a_size([text for text in texts[(label or 0) + 1 :] if text]):
+                continue
             if apart or label is not None or grid.rows == 2 or (not numbered and max(map(len, noted)) > 1):
                 yield (row, label or 0), noted
         apart = apart or (bool(columns) and not any(texts))
+
+
+def _is_a_size(texts: Sequence[str]) -> bool:
+    """Whether all that follows a label is a number of ballots, which has merely come to stand under somebody."""
+    return len(texts) == 1 and texts[0].endswith(("张", "份"))
 
 
 def _heads_ballots(texts: Sequence[str], columns: Sequence[int]) -> bool:

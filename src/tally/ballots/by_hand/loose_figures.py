@@ -27,6 +27,7 @@ from tally.domain.remedies import LOOK_FOR_THE_MISSING
 from tally.sheets.grid import Grid
 
 _ALL_CAME = regex(r"应到(?=\D{0,4}\d+[名人]\W*(全部|全体|全员|均已?|全)(到|出席))")
+_TEAMS = 3  # times the ballots typed
 _LONGEST = 200  # characters of a line
 _LABEL = 10  # characters of a cell whose number may stand in the next one
 _CLAUSE = regex(  # the words before a number, which is no day or time, and those behind it that lead to no other
@@ -44,6 +45,7 @@ _COLLECTED = regex("收[回票到]|回收|实收|开箱")
 _COULD_VOTE = regex("(实到|发出)[^#]{0,4}#")
 _HAVE_A_VOTE = regex("(^|[:：])(代表|有选举权的?)#[名人]")  # whether they came or not
 _CAME = regex("实到|到会|出席|参[加会]|投票|清点|[发领]票|发[出放]|选票总数|总票数|(^|[:：])共有?#[名人]")
+_IN_ALL = regex("(共计?|选票)[:：]?#[票份张]")
 
 
 def loose_figures(grid: Grid, piles: Sequence[Pile], election: Election) -> Iterator[Problem]:
@@ -95,13 +97,16 @@ def _against(words: str, number: int, piles: Sequence[Pile], election: Election)
         whole, void = len(piles) == 1 and typed >= max(wanted), sum(map(perhaps_void, piles))
         odd = whole and void < said <= typed // 4
         return (say("录入的票里至多{count}张无效", count=void), REMEDY) if odd else None
-    if _COLLECTED.search(words):
-        odd = number > max(wanted) and _is_near(number, max(wanted))
+    # A trial that knows the hall by its rows alone may lack whole teams; far more are votes, or both kinds of ballots.
+    by_rows = not election.title and election.method.majority_base != "present"
+    beyond = by_rows and number < _TEAMS * max(people) and number != sum(wanted)
+    if _COLLECTED.search(words) or (by_rows and _IN_ALL.search(words)):
+        odd = number > max(wanted) and (_is_near(number, max(wanted)) or beyond)
         return (say("要计的是{count}张", count=max(wanted)), LOOK_FOR_THE_MISSING) if odd else None
     if _COULD_VOTE.search(words) and len(piles) == 1 and number < typed >= max(wanted) and _is_near(number, typed):
         return say("要计的是{count}张", count=typed), MORE_THAN_ISSUED
     came = _CAME.search(words) or (number != entitled and _HAVE_A_VOTE.search(words))
-    odd = bool(came) and number > max(people) and _is_near(number, max(people))
+    odd = bool(came) and number > max(people) and (_is_near(number, max(people)) or beyond)
     return (say("计票按实到{count}名", count=present), LOOK_FOR_THE_MISSING) if odd else None
 
 

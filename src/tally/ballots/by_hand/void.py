@@ -9,7 +9,7 @@ from pathlib import PurePath
 import numpy as np
 
 from tally.ballots.by_hand.results import REMEDY, is_read, surely_void
-from tally.ballots.notes.own_words import IN_ALL, most_ballots
+from tally.ballots.notes.own_words import ALONE, IN_ALL, NO_SURNAME, most_ballots
 from tally.ballots.remarks import Flags, Pile, names_contest
 from tally.ballots.unfollowed.pointed_notes import texts_around
 from tally.domain.election import Election
@@ -32,7 +32,7 @@ _MOST = 20  # labels in a sheet
 MORE_THAN_ISSUED = say("对照签了字的报告单：收回的票多于发出的、多于投票的人的，选举无效，把 issued、present 照实写上")
 RECOUNT = say("对照选票，查找漏录或多录的票；是这句话写错的，改正它")
 # Compiled when first needed: most sheets say no number.
-_SIZE = r"([^\W\d张]{0,8}(?:张数)?[:(]{0,2})(?<!\d)(\d{1,9})张(?!票?(为?[有无]效|作?废|空白|相同|一[页摞捆]))"
+_SIZE = rf"([^\W\d张]{{0,8}}(?:张数)?[:(]{{0,2}}){ALONE}(\d{{1,9}})张(?!票?(为?[有无]效|作?废|空白|相同|一[页摞捆]))"
 _NOT_ALL = "[有无]效|废|空白|得票|赞成|反对|弃权|同样|相同|其中|抽|剩|备用|印|每|[第前后另]|[实已]发|发[出放]"
 _RANGE = r"(?<![-\d.年月])(\d{1,4})号?[-—–~至到]第?(\d{1,4})(?![-\d.:月日点时页行])(号?)"
 _LONGEST = 200  # characters
@@ -89,7 +89,9 @@ def _own_names(grid: Grid, piles: Sequence[Pile], election: Election) -> Iterato
     """Yield the name of a pile's sheet, and that of its file where no other contest can be meant."""
     if len(piles) == 1 and is_read(grid, [piles[0].batch]):
         stem = PurePath(grid.file).stem
-        its_own = len(election.contests) == 1 or names_contest(stem, piles[0].contest)
+        its_own = len(election.contests) == 1 or [one.id for one in election.contests if names_contest(stem, one)] == [
+            piles[0].contest.id
+        ]
         yield from (as_stated(name) for name in (grid.sheet, stem * its_own) if "张" in name)
 
 
@@ -198,7 +200,7 @@ def _sizes(text: str, *, a_name: bool = False) -> Iterator[tuple[str, int]]:
     bare = fold(as_stated(text[:_LONGEST]))
     if not (a_name or {*bare} & {*"张号组箱"}) or not any(map(str.isdecimal, bare)):
         return
-    for size in re.finditer(_SIZE, bare):
+    for size in re.finditer(_SIZE + NO_SURNAME * a_name, bare):
         if not re.search(_NOT_ALL, re.sub("第.{1,3}?[组箱团]", "", size[1])):
             yield size[0], int(size[2])
     for numbers in re.finditer(_RANGE, bare):

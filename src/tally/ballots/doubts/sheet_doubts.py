@@ -58,6 +58,7 @@ from tally.domain.count import AnyPile, Tallied
 from tally.domain.election import Election
 from tally.domain.frozen import frozen
 from tally.domain.problem import Problem, Severity
+from tally.domain.remedies import LOOK_FOR_THE_MISSING
 from tally.names.unlike_names import is_like_a_name
 from tally.sheets.grid import Grid
 
@@ -192,7 +193,11 @@ def _figures(sheet: ReadSheet, piles: Sequence[Pile], reading: Reading) -> None:
     election, whole = sheet.election, sheet.whole
     reading.problems += (*more_void(whole, piles, election), *write_in_total(sheet.grid, piles))
     if not sheet.skip:
-        reading.problems += () if any("张" in text for text in sheet.quoted) else other_number(whole, piles, election)
+        told = any("张" in text for text in sheet.quoted) or any(
+            (one.code, one.place, one.remedy) == ("T878", whole.place(), LOOK_FOR_THE_MISSING)
+            for one in reading.problems
+        )
+        reading.problems += () if told else other_number(whole, piles, election)
         reading.loose += loose_figures(whole, piles, election)
         reading.loose += short_of_its_name(whole, [pile.batch for pile in piles])
 

@@ -15,7 +15,7 @@ pytestmark = pytest.mark.long
 
 
 @pytest.mark.parametrize(
-    ("lone", "said"), [((), "里 A22:E41 涂着"), ((1,), "里 A22:E41 涂着"), ((7,), "A7:E7、A22:E41")]
+    ("lone", "said"), [((), "里 A22:E41 涂着"), ((1,), "里 A22:E41 涂着"), ((7,), "注意 T882  b.xlsx › 党委委员 › 7行")]
 )
 def test_single_rows_in_a_team_s_colour_and_marks_in_red(lone: tuple[int, ...], said: str, tmp_path: Path) -> None:
     file = a_workbook(a_folder(tmp_path, present=40) / "b.xlsx", {"党委委员": ballot_rows(TEN * 4, ("票号", *NAMES))})

@@ -132,11 +132,12 @@ def lacking_alike(problems: Sequence[Problem]) -> list[Problem]:
 
 def said_above(problems: Sequence[Problem]) -> list[Problem]:
     """Send people to a figure in their own sheet that does not agree (T857), before they count the box again;
-    but a 票号 that is not there leads to the ballot sooner."""
-    where = next((one.place for one in problems if one.code == "T857"), "")
+    but a 票号 that is not there leads to the ballot sooner than somebody's votes do."""
+    told = next((one for one in problems if one.code == "T857"), None)
+    where, of_votes = (told.place, "name" in told.found.values) if told else ("", False)
     return [
         replace(one, remedy=say("先照 T857 核对 {place}；{remedy}", place=where, remedy=one.remedy))
-        if where and one.code == "T507" and not _names_numbers(one.remedy)
+        if where and one.code == "T507" and not (of_votes and _names_numbers(one.remedy))
         else one
         for one in problems
     ]

@@ -163,7 +163,7 @@ def _equal_rows(grid: Grid, headings: Headings, rows: Rows, row: int) -> int:
     """Return how many rows running, this one among them, have its marks: each of them may have been typed."""
     at = int(np.searchsorted(rows, row))
     near = rows[max(at - MOST_KINDS, 0) : at + MOST_KINDS]
-    cells = grid.codes[np.ix_(headings.candidates, near)]
+    cells = grid.codes[:, near][[*headings.candidates]]
     runs = np.cumsum(np.concatenate([[False], (cells[:, 1:] != cells[:, :-1]).any(axis=0)]))
     return int(np.count_nonzero(runs == runs[min(at, MOST_KINDS)]))
 

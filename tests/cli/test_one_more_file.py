@@ -119,9 +119,7 @@ def test_a_slip_of_paper_beside_a_trial(name: str, text: str, shown: bool, tmp_p
     assert (name in run.account + run.err) == shown
 
 
-@pytest.mark.parametrize(
-    ("sheet", "asked"), [("党委委员64张", True), ("党委委员60张", False), ("党委委员120张", False)]
-)
+@pytest.mark.parametrize(("sheet", "asked"), [("党委委员64张", True), ("党委委员60张", False), ("党委委员120张", True)])
 def test_the_number_in_a_sheet_s_name(sheet: str, asked: bool, tmp_path: Path) -> None:
     typed(tmp_path / "票.xlsx", CLOSE, sheet=sheet)
     assert ("T857" in trial(tmp_path, "票.xlsx").err) == asked

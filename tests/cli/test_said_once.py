@@ -74,7 +74,8 @@ def test_a_trial_that_is_refused_speaks_of_no_election_file(tmp_path: Path) -> N
 def test_a_number_that_is_not_there_comes_before_the_row_of_totals(tmp_path: Path) -> None:
     rows = [row for row in ballot_rows(TEN) if row[0] != 4]
     a_workbook(a_folder(tmp_path) / "b.xlsx", {"党委委员": [*rows, ("合计", 9, 10, 7, 3)]})
-    assert "→ 已录入b.xlsx 9张；没有票号4；" in tally("count", "b.xlsx", cwd=tmp_path).err
+    said = tally("count", "b.xlsx", cwd=tmp_path).err
+    assert ("→ 已录入b.xlsx 9张；没有票号4；" in said, "也请注意 T857" in said) == (True, True)
 
 
 def test_one_line_for_a_strange_sign_and_an_unread_one(tmp_path: Path) -> None:

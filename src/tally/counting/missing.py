@@ -135,12 +135,13 @@ def said_above(problems: Sequence[Problem]) -> list[Problem]:
     but a 票号 that is not there leads to the ballot sooner than somebody's votes do."""
     told = next((one for one in problems if one.code == "T857"), None)
     where, of_votes = (told.place, "name" in told.found.values) if told else ("", False)
-    return [
-        replace(one, remedy=say("先照 T857 核对 {place}；{remedy}", place=where, remedy=one.remedy))
-        if where and one.code == "T507" and not (of_votes and _names_numbers(one.remedy))
-        else one
-        for one in problems
-    ]
+
+    def sent(remedy: Message) -> Message:
+        if of_votes and _names_numbers(remedy):
+            return say("{remedy}；再照 T857 核对 {place}", place=where, remedy=remedy)
+        return say("先照 T857 核对 {place}；{remedy}", place=where, remedy=remedy)
+
+    return [replace(one, remedy=sent(one.remedy)) if where and one.code == "T507" else one for one in problems]
 
 
 def _names_numbers(words: object) -> bool:

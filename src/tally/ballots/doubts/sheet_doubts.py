@@ -51,6 +51,7 @@ from tally.ballots.other_tables import ballots_left_over, without_ballots
 from tally.ballots.other_team import short_of_its_name
 from tally.ballots.reading import Reading
 from tally.ballots.remarks import Pile, taken_back
+from tally.ballots.unfollowed.noted_marks import MEND_ONE_OF_THEM
 from tally.ballots.unfollowed.routine_words import own_names
 from tally.ballots.unfollowed.unread_words import not_followed, unread_words
 from tally.domain.ballot import Batch
@@ -110,7 +111,7 @@ def look_over(sheet: ReadSheet, reading: Reading, *, summed: bool) -> None:
     _tally_sheets(sheet, reading)
     _sorting_and_formulas(sheet, piles, reading)
     if piles:
-        quoted = " ".join(str(one.found) for one in words)
+        quoted = " ".join(str(one.found) for one in words if one.remedy == MEND_ONE_OF_THEM)
         undone = not_mended(sheet.whole, piles, sheet.election.method.legend, own=True)
         reading.problems += (one for one in undone if f"“{one.found.values['note']}”" not in quoted)
         reading.problems += _rows(sheet, piles)

@@ -25,6 +25,7 @@ from tally.domain.text_width import quoted
 from tally.sheets.grid import Grid
 from tally.sheets.table import address
 
+MEND_ONE_OF_THEM = say("对照选票：符号录错的改符号，否则改这句话")
 _NAMED = 3  # cells that a sentence names
 # The group: no approval.
 _SIGN = regex(
@@ -69,7 +70,7 @@ def told_of_other_marks(grid: Grid, cells: Mapping[Cell, Message]) -> list[Probl
     """Warn of what `other_marks` found in a sheet (T885)."""
     first = tuple(cells[cell] for cell in sorted(cells)[:_NAMED])
     found = say("有{count}处文字与这一行的符号不符，已照符号计：{notes}", count=len(cells), notes=first)
-    return [warning("T885", grid.place(), found, say("对照选票：符号录错的改符号，否则改这句话"))] if cells else []
+    return [warning("T885", grid.place(), found, MEND_ONE_OF_THEM)] if cells else []
 
 
 def tells_marks_alone(text: str, contest: Contest) -> bool:

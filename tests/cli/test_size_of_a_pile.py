@@ -74,7 +74,15 @@ def test_the_number_on_a_team_s_cover(collected: int, warned: bool, tmp_path: Pa
 @pytest.mark.parametrize("typed", [120, 112, 80])
 @pytest.mark.parametrize(
     ("file", "title"),
-    [("票", "选票总数 120"), ("票", "投票人数：120"), ("票", "共120份"), ("党委选票120票", ""), ("党委选票1-120", "")],
+    [
+        ("票", "选票总数 120"),
+        ("票", "投票人数：120"),
+        ("票", "共120份"),
+        ("党委选票120票", ""),
+        ("党委选票1-120", ""),
+        ("票", "选票录入表（第1-120张）"),
+        ("票", "选票录入表（第3至122张）"),
+    ],
 )
 def test_the_hall_in_other_words_is_one_message(file: str, title: str, typed: int, tmp_path: Path) -> None:
     a_workbook(tmp_path / f"{file}.xlsx", {"党委委员": [*[(title,)] * bool(title), *pile(typed)]})
@@ -91,6 +99,8 @@ def test_the_hall_in_other_words_is_one_message(file: str, title: str, typed: in
         ("票", ("小计（第1-38张）", "sums")),
         ("票", ("合计", "38张")),
         ("票", ("以下余白",)),
+        ("票", ("录入地点：会议室201 张敏",)),
+        ("票", ("空白选票60张已封存",)),
         ("票", ("监督人：罗白云",)),
         ("票", ("代表团团长：罗白云",)),
     ],

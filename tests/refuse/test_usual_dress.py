@@ -40,8 +40,13 @@ def test_red_crosses_on_banded_rows(tmp_path: Path, struck: int, said: list[str]
 
 @pytest.mark.parametrize(
     ("yellow", "said"),
-    [([*range(2, 17)], []), ([*range(2, 17), 23, 31, 32], ["T882"]), ([*range(2, 12), *range(22, 32)], [])],
-    ids=["checked so far", "and three far from them", "every second team"],
+    [
+        ([*range(2, 17)], []),
+        ([*range(2, 17), 23, 31, 32], ["T882"]),
+        ([*range(2, 12), *range(22, 32)], []),
+        ([*range(2, 21), 40, 41], []),
+    ],
+    ids=["checked so far", "and three far from them", "every second team", "the last band short"],
 )
 def test_the_colour_of_a_block_on_single_ballots(tmp_path: Path, yellow: list[int], said: list[str]) -> None:
     def dress(sheet: Any) -> None:

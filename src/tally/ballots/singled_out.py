@@ -65,8 +65,11 @@ def _far_from_their_block(dressed: Mapping[int, Row]) -> Iterator[int]:
     for dress, run in groupby(dressed, dressed.__getitem__):
         runs[dress].append([*run])
     for dress, found in runs.items():
-        strays = [row for run in found if len(run) < _A_BLOCK for row in run]
-        block = max(map(len, found))
+        block, last = max(map(len, found)), found[-1]
+        cut_short = (
+            last[-1] == next(reversed(dressed)) and (len(dressed) - len(last)) % block == 0
+        )  # the last of equal bands
+        strays = [row for run in found[: len(found) - cut_short] if len(run) < _A_BLOCK for row in run]
         if {*dress} != {UNDRESSED} and block >= max(2 * len(strays), 2 * _A_BLOCK):
             yield from strays
 

@@ -45,7 +45,7 @@ _COLLECTED = regex("收[回票到]|回收|实收|开箱")
 _COULD_VOTE = regex("(实到|发出)[^#]{0,4}#")
 _HAVE_A_VOTE = regex("(^|[:：])(代表|有选举权的?)#[名人]")  # whether they came or not
 _CAME = regex("实到|到会|出席|参[加会]|投票|清点|[发领]票|发[出放]|选票总数|总票数|(^|[:：])共有?#[名人]")
-_IN_ALL = regex("(共计?|选票)[:：]?#[票份张]")
+_IN_ALL = regex("(共计?|(?<!空白)选票)[:：]?#[票份张]")
 
 
 def loose_figures(grid: Grid, piles: Sequence[Pile], election: Election) -> Iterator[Problem]:

@@ -27,6 +27,7 @@ _NONE = regex(r"(?<![余他])(全部|均)为?有效|(无|没有)(无效|废)票|
 _OF_A_PART = regex("[组箱团页摞号]|部分|其中")
 _OF_ALL = regex("[全会]场|大会|各组|[几两三四五]个组|汇总")
 _A_HEAP = regex(r"[×xX*＊](\d{1,4})\W?$|(\d{1,4})张")  # in the name of a sheet with one row
+_NO_SIZE = regex("累|室|楼|厅|电话|工号")  # a running total; 会议室201 张敏
 _OF_A_BLOCK = regex("小计|本页")
 _MOST = 20  # labels in a sheet
 MORE_THAN_ISSUED = say("对照签了字的报告单：收回的票多于发出的、多于投票的人的，选举无效，把 issued、present 照实写上")
@@ -34,7 +35,7 @@ RECOUNT = say("对照选票，查找漏录或多录的票；是这句话写错�
 # Compiled when first needed: most sheets say no number.
 _SIZE = rf"([^\W\d张]{{0,8}}(?:张数)?[:(]{{0,2}}){ALONE}(\d{{1,9}})张(?!票?(为?[有无]效|作?废|空白|相同|一[页摞捆]))"
 _NOT_ALL = "[有无]效|废|空白|得票|赞成|反对|弃权|同样|相同|其中|抽|剩|备用|印|每|[第前后另]|[实已]发|发[出放]"
-_RANGE = r"(?<![-\d.年月])(\d{1,4})号?[-—–~至到]第?(\d{1,4})(?![-\d.:月日点时页行])(号?)"
+_RANGE = r"(?<![-\d.年月])(\d{1,4})号?[-—–~至到]第?(\d{1,4})(?![-\d.:月日点时页行])([号张]?)"
 _LONGEST = 200  # characters
 
 
@@ -167,7 +168,7 @@ def _nearly_its_own(grid: Grid, piles: Sequence[Pile], election: Election) -> It
         if said[1:] and all(_OF_A_BLOCK.match(text) for text, _ in said):
             said = [("、".join(text for text, _ in said[:4]), sum(numbers))]
         (words, noted), *others = said
-        of_more = others or noted == typed[0] * len(election.contests) or "累" in words
+        of_more = others or noted == typed[0] * len(election.contests) or _NO_SIZE.search(words)
         of_more = of_more or ("领回" in words and "不赞成" in grid.texts)  # a tally sheet's, of which more is said
         short = not of_more and falls_short(noted, sum(typed), most)
         for text in [text for text, number in said if short or is_a_slip(number, typed[0], most)][:1]:
@@ -207,7 +208,7 @@ def _sizes(text: str, *, a_name: bool = False) -> Iterator[tuple[str, int]]:
     for numbers in re.finditer(_RANGE, bare):
         first, last = int(numbers[1]), int(numbers[2])
         of_ballots = numbers[3] or re.search("[组箱]|票号", bare) or (a_name and (first > 12 or last > 31))
-        if of_ballots and first % 5 == 1:  # a day hardly begins so
+        if of_ballots and (first % 5 == 1 or (numbers[3] == "张" and first < last)):  # a day hardly begins so
             yield numbers[0], last - first + 1
 
 

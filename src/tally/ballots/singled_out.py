@@ -62,13 +62,12 @@ def _far_from_their_block(dressed: Mapping[int, Row]) -> Iterator[int]:
     """Yield the few rows that have, one or two at a time, the colour of a block elsewhere: there it tells a team, or
     how far somebody has checked, and here something else."""
     runs: dict[Row, list[list[int]]] = defaultdict(list)
+    end = max(dressed)
     for dress, run in groupby(dressed, dressed.__getitem__):
         runs[dress].append([*run])
     for dress, found in runs.items():
         block, last = max(map(len, found)), found[-1]
-        cut_short = (
-            last[-1] == next(reversed(dressed)) and (len(dressed) - len(last)) % block == 0
-        )  # the last of equal bands
+        cut_short = last[-1] == end and (len(dressed) - len(last)) % block == 0  # the last of equal bands
         strays = [row for run in found[: len(found) - cut_short] if len(run) < _A_BLOCK for row in run]
         if {*dress} != {UNDRESSED} and block >= max(2 * len(strays), 2 * _A_BLOCK):
             yield from strays

@@ -168,7 +168,7 @@ def _nearly_its_own(grid: Grid, piles: Sequence[Pile], election: Election) -> It
         if said[1:] and all(_OF_A_BLOCK.match(text) for text, _ in said):
             said = [("、".join(text for text, _ in said[:4]), sum(numbers))]
         (words, noted), *others = said
-        of_more = others or noted == typed[0] * len(election.contests) or _NO_SIZE.search(words)
+        of_more = bool(others or noted == typed[0] * len(election.contests) or _NO_SIZE.search(words))
         of_more = of_more or ("领回" in words and "不赞成" in grid.texts)  # a tally sheet's, of which more is said
         short = not of_more and falls_short(noted, sum(typed), most)
         for text in [text for text, number in said if short or is_a_slip(number, typed[0], most)][:1]:

@@ -28,6 +28,7 @@ from tally.records.beside.made_from import corrected_elsewhere, is_its_original,
 from tally.records.beside.typed_before import in_place_of_the_typed
 from tally.records.beside.unused_ballots import piles_of, unused_ballots
 from tally.records.lying_about import filled_in, put_by_people, saved_above
+from tally.records.places.next_door import LIES_ELSEWHERE, MOVE_IT_IN
 from tally.records.store import leads_out
 from tally.records.typed_since import open_at_the_desk, renumbered_rulings, typed_since
 from tally.sheets.paths import SheetPath
@@ -112,12 +113,11 @@ def unsaved(folder: Path, files: Iterable[str]) -> Iterator[Problem]:
 def _at_their_places(files: Mapping[str, str], folder: Path) -> Iterator[Problem]:
     """Warn of merged entries, by name and hash, that lie in their places' folders inside this one (T606): a record
     names them as their places did, and there nobody who verifies it would find them."""
-    found = say("这份录入表已经计入；复核、封存时却要在 election.toml 旁边找它")
     for name in (name for name in files if not (folder / name).exists() and not leads_out(name)):
         with suppress(OSError):
             same = (path for path in sorted(folder.glob(f"*/{escape(name)}")) if journal.sha256(path) == files[name])
             for path in islice(same, 1):
-                yield warning("T606", path.relative_to(folder).as_posix(), found, say("把它移到 election.toml 旁边"))
+                yield warning("T606", path.relative_to(folder).as_posix(), LIES_ELSEWHERE, MOVE_IT_IN)
 
 
 def _samples(folder: Path) -> list[Path]:

@@ -13,6 +13,9 @@ from tally.records.journal import sha256
 from tally.records.places.partial import SUFFIX
 from tally.records.places.place_codes import PLACES
 
+LIES_ELSEWHERE = say("这份录入表已经计入；复核、封存时却要在 election.toml 旁边找它")
+MOVE_IT_IN = say("把它移到 election.toml 旁边")
+
 
 def next_door(entry: Mapping[str, Any], folder: Path, beside: Path) -> Path | None:
     """Return such an input of the record `beside`, if it is as it was counted and the `folder` has none of its name."""
@@ -41,6 +44,5 @@ def as_merged(again: dict[str, Any], record: Mapping[str, Any], folder: Path, be
 
 def left_outside(record: Mapping[str, Any], folder: Path, beside: Path) -> Iterator[Problem]:
     """Refuse to seal a folder without them (T606): nothing in it would tell where they are."""
-    found = say("这份录入表已经计入；复核、封存时却要在 election.toml 旁边找它")
     for name in _names(record, folder, beside):
-        yield error("T606", f"../{name}", found, say("把它移到 election.toml 旁边"))
+        yield error("T606", f"../{name}", LIES_ELSEWHERE, MOVE_IT_IN)

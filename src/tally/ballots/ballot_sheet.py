@@ -9,6 +9,7 @@ from pathlib import Path
 import numpy as np
 
 from tally.ballots.by_hand.labels import may_sum_up
+from tally.ballots.by_hand.pile_size import more_in_all
 from tally.ballots.by_hand.which_ballots import may_state
 from tally.ballots.diagnosis.shared_rows import of_its_contest, unless_told_apart
 from tally.ballots.doubts.sheet_doubts import ReadSheet, look_over
@@ -18,7 +19,7 @@ from tally.ballots.layouts.layout import Part, Setting, is_of
 from tally.ballots.layouts.tallies.tally_sheet import is_a_spare_page
 from tally.ballots.matrix import read_matrix
 from tally.ballots.notes.other_occasion import not_for_counting
-from tally.ballots.notes.own_words import cut_off, more_in_all, other_figures, other_key
+from tally.ballots.notes.own_words import cut_off, other_figures, other_key
 from tally.ballots.other_team import of_another_team
 from tally.ballots.reading import Reading
 from tally.ballots.statistics import without_statistics

@@ -1,29 +1,18 @@
-"""Whether a sheet names another team (第一组) than its file does: then some of that team's ballots may be in it.
-
-A team's share may be named by its 票号 as well (51-100号).
-"""
+"""Whether a sheet names another team (第一组) than its file does: then some of that team's ballots may be in it."""
 
 from __future__ import annotations
 
-import re
-from collections.abc import Iterator, Sequence
-from pathlib import PurePosixPath
 from unicodedata import numeric
 
-from tally.domain.ballot import Batch
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
-from tally.domain.remedies import LOOK_FOR_THE_MISSING
 from tally.sheets.grid import Grid
 
 WITHIN = 10  # rows in which titles stand, and the first 组别
 A_PLACE = "村|社区|片区?|代表团|支部|总支|会场|票箱"  # how a part of the hall ends that has a name, and no number
 ANOTHER_BOX = regex("流动|票箱|分会场|补投")
 _TYPE_THEM = say("这些票还没有录入的，接到录入表的末尾；已经录入的，不用改")
-_STRETCH = r"(?<![-\d])(\d{1,5})号?[-－—–~～至到](\d{1,5})(?![-\d日])号?"
-_A_SIZE = r"[(（]共?([2-9]\d|[1-9]\d\d)[份票]?[)）]"  # smaller ones number copies, longer ones are days
-_NEAR = 5  # a number is that of the ballots where no more than one in so many lacks
 _TEAM = regex(
     r"第?([一二三四五六七八九十]|(?<!\d)\d{3}|\d{1,2})号?(?:计票|监票)?(?:小)?(组(?!织)|代表团|票箱|箱|计票点)"
 )
@@ -82,26 +71,6 @@ def not_counted(grid: Grid, team: tuple[int, str]) -> Problem:
 def not_added(where: str) -> Problem:
     """Warn of votes that may be those of a team or a box whose ballots nobody has typed (T879)."""
     return warning("T879", where, say("这张工作表里有各人的票数，没有加进得票"), _TYPE_THEM)
-
-
-def short_of_its_name(grid: Grid, piles: Sequence[Batch]) -> Iterator[Problem]:
-    """Warn where a file or sheet is called after a stretch of 票号 that its ballots begin and do not end, or
-    after a number in brackets that they nearly reach (T857)."""
-    names = (grid.sheet, PurePosixPath(grid.file).stem)
-    sizes = (re.search(_A_SIZE, name) for name in names) if len(piles) == 1 else ()
-    for size in [one for one in sizes if one and 0 < _NEAR * (int(one[1]) - piles[0].ballots) <= int(one[1])][:1]:
-        found = say("名称里写着“{text}”，录入的是{count}张", text=size[0], count=piles[0].ballots)
-        yield warning("T857", grid.place(), found, LOOK_FOR_THE_MISSING)
-        return
-    named = (re.search(_STRETCH, name) for name in names)
-    for said in [*filter(None, named)][:1]:
-        first, last = int(said[1]), int(said[2])
-        for pile in piles:
-            numbers = [int(text) for text in pile.numbers or () if text.isdecimal() and len(text) < 10]
-            if numbers and min(numbers) == first and max(numbers) < last and pile.ballots <= last - first:
-                found = say("名称是“{text}”，票号却只录到{number}", text=said[0], number=max(numbers))
-                yield warning("T857", grid.place(), found, LOOK_FOR_THE_MISSING)
-                return
 
 
 def team_called(number: int, kind: str) -> str:

@@ -17,7 +17,6 @@ from tally.ballots.ballot_file import read_ballot_file
 from tally.ballots.ballot_numbers import plain_numbers
 from tally.ballots.columnar.column_file import read_block, read_head
 from tally.ballots.diagnosis.other_paper import traced_to_the_name
-from tally.ballots.notes.own_words import most_ballots
 from tally.ballots.rulings.rulings_file import rulings_beside
 from tally.ballots.team_column import by_team, stretches_of
 from tally.ballots.text_blocks import BLOCK_SIZE, is_long, read_text_blocks
@@ -183,7 +182,7 @@ def _count_batch(
         problems += told_of_twins(batch, contest)
     result = count(settled.batch, contest, election.method, election.roster)
     patterns = patterns_of(batch, part=part)
-    hall = most_ballots(contest, election)
+    hall = election.ballots_due(contest)
     kept = () if part else tuple(withheld(settled.batch, contest, election.method, settled.used, hall))
     if again and (ruled := put_back(settled.batch)):
         known = {(one.why, one.number) for one in kept}

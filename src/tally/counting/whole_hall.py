@@ -13,7 +13,6 @@ from tally.ballots.by_hand.other_present import COUNT_HEADS
 from tally.ballots.by_hand.results import REMEDY, against_the_whole, all_approvals, is_read, of_a_third_team
 from tally.ballots.by_hand.totals import of_no_ballots
 from tally.ballots.by_hand.which_ballots import other_statements
-from tally.ballots.notes.own_words import most_ballots
 from tally.counting.pile_count import PieceCount, PileCount
 from tally.domain.count import Tallied
 from tally.domain.election import Contest, Election
@@ -43,7 +42,7 @@ def against_the_hall(
 
 def of_the_whole_hall(election: Election, piles: Mapping[str, Sequence[PileCount]]) -> dict[str, Sequence[PileCount]]:
     """Return an entry's piles, by contest, where they are all its ballots: an entry may as well be one team's."""
-    due = {key: most_ballots(election.contest(key), election) for key in piles}
+    due = {key: election.ballots_due(election.contest(key)) for key in piles}
     return {key: some for key, some in piles.items() if sum(pile.read for pile in some) == due[key] > 0}
 
 

@@ -274,6 +274,10 @@ class Election:
                 return contest
         raise KeyError(contest_id)
 
+    def ballots_due(self, contest: Contest) -> int:
+        """Return how many ballots the whole count of a contest is to have, nought where nobody has said."""
+        return contest.collected or contest.issued or self.attendance.voted or self.attendance.present or 0
+
     def waived(self, rule: str, contest_id: str) -> Waiver | None:
         """Return the leave recorded for a rule in a contest."""
         return next((w for w in self.waivers if w.rule == rule and w.contest == contest_id), None)

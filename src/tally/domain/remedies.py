@@ -20,3 +20,5 @@ CHECK_THE_SUMS = say(
 )
 LOOK_FOR_THE_MISSING = say("对照选票查找漏录的票，核对实到人数和收回张数")
 CHECK_THE_TOTAL = say("对照选票，查找漏录、多录或录错的票；是合计错了的，改正它")
+MORE_THAN_ISSUED = say("对照签了字的报告单：收回的票多于发出的、多于投票的人的，选举无效，把 issued、present 照实写上")
+RECOUNT = say("对照选票，查找漏录或多录的票；是这句话写错的，改正它")

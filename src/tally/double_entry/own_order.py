@@ -10,7 +10,6 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 
 from tally.ballots.by_hand.cut_off import CutOff
-from tally.ballots.notes.own_words import most_ballots
 from tally.counting.kernel import count
 from tally.counting.positions import of_ballots, of_figures
 from tally.domain.count import AnyPile, Tallied, ahead
@@ -37,7 +36,7 @@ def in_their_own_order(election: Election, entries: Sequence[Entry]) -> Iterator
                 meant[at if order in shared else who] += figures.candidates[who].approve
         need = CutOff.of(election, contest).need()
         people = ahead(headed, contest.seats, need) ^ ahead(meant, contest.seats, need)
-        if 10 * sum(pile.ballots for pile, _ in first) < 9 * most_ballots(contest, election):  # one team's
+        if 10 * sum(pile.ballots for pile, _ in first) < 9 * election.ballots_due(contest):  # one team's
             people = {who for who in headed if headed[who] != meant[who]}
         if names := tuple(who.name for at, who in enumerate(contest.candidates) if at in people):
             found = say("有的组在两份录入里，姓名都不是选票的顺序；要是照位置录的，关系到{names}的结果", names=names)

@@ -6,12 +6,12 @@ from collections import defaultdict
 from collections.abc import Container, Iterator
 from dataclasses import replace
 
-from tally.ballots.by_hand.void import MORE_THAN_ISSUED
 from tally.ballots.of_one_name import counted_as_one
 from tally.ballots.rulings.rulings_file import left_behind, read_rulings
 from tally.domain.count import Tallied
 from tally.domain.election import Election
 from tally.domain.problem import Problem, Severity, errors_among, refuse
+from tally.domain.remedies import MORE_THAN_ISSUED
 from tally.double_entry.compare import Comparison
 from tally.names.namesakes import contrary_notes
 

@@ -8,7 +8,6 @@ from tally.ballots.by_hand.labels import WITHHELD
 from tally.ballots.by_hand.results import all_approvals
 from tally.ballots.layouts.layout import WITHIN, keys_of, kind_of
 from tally.ballots.layouts.tallies.number_labels import is_label
-from tally.ballots.notes.own_words import most_ballots
 from tally.domain.count import AnyPile
 from tally.domain.election import Contest, Election
 from tally.domain.message import say
@@ -72,7 +71,7 @@ def against_votes_across(
 
     numbers = [at + 1 for at in people]  # of the candidates
     rows = {row: votes for row, votes in votes_across(grid, contest).items() if sorted(votes) != numbers}
-    if sum(pile.ballots for pile in own) < most_ballots(contest, election) and not all(map(apart, rows.values())):
+    if sum(pile.ballots for pile in own) < election.ballots_due(contest) and not all(map(apart, rows.values())):
         return
     totals = [rows[row] for row in rows if any(map(is_total, grid.row_texts(row)))]
     teams = [votes for votes in rows.values() if votes not in totals]

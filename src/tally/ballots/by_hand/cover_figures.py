@@ -10,15 +10,17 @@ from dataclasses import replace
 from itertools import islice
 
 from tally.ballots.by_hand.other_present import COUNT_HEADS, are_too_many_entitled, not_by_those_entitled, other_present
+from tally.ballots.by_hand.pile_size import falls_short, is_a_slip
 from tally.ballots.by_hand.results import REMEDY, all_approvals, surely_void
-from tally.ballots.by_hand.void import MORE_THAN_ISSUED, RECOUNT, falls_short, is_a_slip, void_or_in_doubt
-from tally.ballots.notes.own_words import most_ballots, on_cover
+from tally.ballots.by_hand.void import void_or_in_doubt
+from tally.ballots.notes.own_words import on_cover
 from tally.ballots.remarks import Pile
 from tally.domain.count import AnyPile, Tallied
 from tally.domain.election import Contest, Election
 from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
+from tally.domain.remedies import MORE_THAN_ISSUED, RECOUNT
 from tally.sheets.grid import Grid
 
 
@@ -45,7 +47,7 @@ def against_cover(cover: Grid, piles: Sequence[Pile], election: Election) -> Ite
         batches = [pile.batch for pile in own]
         typed = sum(batch.ballots for batch in batches)
         for label, number, where in on_cover(cover, contest, election, ("收回",)):
-            most = most_ballots(contest, election)
+            most = election.ballots_due(contest)
             if is_a_slip(number, typed, most) or falls_short(number, typed, most):
                 found = say("表里写着“{text}”，这张表录入的是{count}张", text=f"{label}{number}", count=typed)
                 yield warning("T857", where, found, RECOUNT)
@@ -127,7 +129,7 @@ def _said(
     said = [OnCover(contest.id, *one) for one in on_cover(cover, contest, election, ("实到", "有效", "无效"))]
     far_more = any(4 * one.number > 5 * typed for one in said if one.label != "实到")
     for one in said if typed else ():
-        yield one, typed < most_ballots(contest, election) and (far_more or one.label == "实到")
+        yield one, typed < election.ballots_due(contest) and (far_more or one.label == "实到")
 
 
 def _against(

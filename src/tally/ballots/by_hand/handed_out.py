@@ -5,17 +5,16 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Sequence
 
 from tally.ballots.by_hand.labels import is_other_list
+from tally.ballots.by_hand.pile_size import is_a_slip
 from tally.ballots.by_hand.results import teams_among
-from tally.ballots.by_hand.void import RECOUNT, is_a_slip
 from tally.ballots.heading_words import HEADER_WITHIN
-from tally.ballots.notes.own_words import most_ballots
 from tally.ballots.other_team import ANOTHER_BOX, teams_named
 from tally.domain.count import AnyPile
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
-from tally.domain.remedies import LOOK_FOR_THE_MISSING
+from tally.domain.remedies import LOOK_FOR_THE_MISSING, RECOUNT
 from tally.sheets.annotations import is_total
 from tally.sheets.grid import Grid
 
@@ -50,7 +49,7 @@ def _of_all(grid: Grid, head: int, rows: range, election: Election) -> Iterator[
     lines = [texts for texts in map(grid.row_texts, rows) if not any(map(is_total, texts))]
     words = "|".join(text for texts in (grid.row_texts(head), *lines) for text in texts)
     if (teams_named(words) or ANOTHER_BOX.search(words)) and not _NEVER_CAST.search(words):
-        wanted = [most_ballots(one, election) for one in election.contests]
+        wanted = [election.ballots_due(one) for one in election.contests]
         most = max(*wanted, *(one.issued or 0 for one in election.contests))
         for at in (at for at, text in enumerate(grid.row_texts(head)) if _COLLECTED.fullmatch(text.strip())):
             total = sum(int(texts[at]) for texts in lines if _FIGURE.fullmatch(texts[at]))

@@ -13,8 +13,7 @@ from itertools import pairwise
 from pathlib import PurePath
 
 from tally.ballots.by_hand.results import REMEDY, is_read
-from tally.ballots.by_hand.void import MORE_THAN_ISSUED, perhaps_void
-from tally.ballots.notes.own_words import most_ballots
+from tally.ballots.by_hand.void import perhaps_void
 from tally.ballots.remarks import Pile
 from tally.ballots.unfollowed.pointed_notes import rows_around
 from tally.domain.election import Election
@@ -23,7 +22,7 @@ from tally.domain.message import Message, say
 from tally.domain.numerals import as_stated
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
-from tally.domain.remedies import LOOK_FOR_THE_MISSING
+from tally.domain.remedies import LOOK_FOR_THE_MISSING, MORE_THAN_ISSUED
 from tally.sheets.grid import Grid
 
 _ALL_CAME = regex(r"应到(?=\D{0,4}\d+[名人]\W*(全部|全体|全员|均已?|全)(到|出席))")
@@ -72,7 +71,7 @@ def loose_figures(grid: Grid, piles: Sequence[Pile], election: Election) -> Iter
 def _against(words: str, number: int, piles: Sequence[Pile], election: Election) -> tuple[Message, Message] | None:
     """Return what the count has in place of a number, and what to do; None where it fits, or is of nothing known."""
     present, entitled = election.attendance.present or 0, election.attendance.entitled or 0
-    wanted = [most_ballots(contest, election) for contest in election.contests]
+    wanted = [election.ballots_due(contest) for contest in election.contests]
     people = {present, *wanted, *(contest.issued or 0 for contest in election.contests)}
     if _ELECTS.search(words):
         halves = {hall // 2 + more for hall in (*people, entitled) for more in (0, 1)}

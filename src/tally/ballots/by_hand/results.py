@@ -23,7 +23,6 @@ from tally.ballots.by_hand.labels import WITHHELD, may_be_votes, title_of
 from tally.ballots.by_hand.more_votes import beyond_the_ballots
 from tally.ballots.by_hand.outcome import other_outcome
 from tally.ballots.hand_spellings import ELECTED, UNSAID
-from tally.ballots.notes.own_words import most_ballots
 from tally.ballots.other_team import are_other_teams, teams_named
 from tally.ballots.remarks import Flags, Pile
 from tally.ballots.team_column import by_team
@@ -97,7 +96,7 @@ def by_contest(
         sheets = [grid for grid in grids if not is_of_an_earlier_vote(grid, own, election)] if own else []
         found = (_in_order(one, own, contest) for grid in sheets for one in noted_for_each(grid, contest))
         if noted := [one for one in found if not _are_the_votes_before(one, contest, election)]:
-            yield contest, noted, own, sum(pile.ballots for pile in own) >= most_ballots(contest, election)
+            yield contest, noted, own, sum(pile.ballots for pile in own) >= election.ballots_due(contest)
 
 
 def is_of_an_earlier_vote(grid: Grid, piles: Sequence[AnyPile], election: Election) -> bool:

@@ -24,11 +24,10 @@ from tally.ballots.by_hand.other_present import (
 )
 from tally.ballots.by_hand.results import REMEDY, all_approvals, is_read, surely_void
 from tally.ballots.by_hand.signed_in import ANOTHER_SITTING, signed_in
-from tally.ballots.by_hand.void import MORE_THAN_ISSUED, RECOUNT, perhaps_void
+from tally.ballots.by_hand.void import perhaps_void
 from tally.ballots.heading_words import HEADER_WITHIN
 from tally.ballots.layouts.layout import kind_of
 from tally.ballots.notes.other_occasion import of_another_congress
-from tally.ballots.notes.own_words import most_ballots
 from tally.ballots.other_team import A_PLACE
 from tally.ballots.remarks import Pile
 from tally.domain.count import AnyPile, Tallied
@@ -39,6 +38,7 @@ from tally.domain.message import Message, say
 from tally.domain.numerals import as_stated, in_digits
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
+from tally.domain.remedies import MORE_THAN_ISSUED, RECOUNT
 from tally.sheets.annotations import is_total
 from tally.sheets.grid import Grid
 
@@ -100,10 +100,10 @@ def against_stated(grid: Grid, piles: Sequence[AnyPile], election: Election) -> 
         groups[_offices(f"{one.whose} {one.block}", election) or named].append(one)
     for offices, said in groups.items():
         meant = [one for one in held if not offices or any(office in one.contest.office for office in offices)]
-        if meant and all(one.ballots >= most_ballots(one.contest, election) for one in meant):
+        if meant and all(one.ballots >= election.ballots_due(one.contest) for one in meant):
             found = _of_the_whole(said, meant, election, part=_PART.search(title) is not None)
         else:
-            hall = {most_ballots(one.contest, election) for one in meant}
+            hall = {election.ballots_due(one.contest) for one in meant}
             of_all = any(one.label == "收回" and (one.number in hall or not election.title) for one in said)
             own_sheet = () if of_all or is_read(grid, piles) else _with_its_votes(said, meant, grid)
             found = chain(_of_a_team(said, meant), own_sheet)

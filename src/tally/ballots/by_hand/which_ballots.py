@@ -28,7 +28,6 @@ from tally.ballots.by_hand.results import (
 )
 from tally.ballots.by_hand.signed_in import A_COLUMN, SIGNS_IN
 from tally.ballots.heading_words import COVER
-from tally.ballots.notes.own_words import most_ballots
 from tally.ballots.notes.stray_names import stray_names
 from tally.ballots.notes.write_in_labels import keys_written
 from tally.ballots.other_team import not_added, teams_named
@@ -59,7 +58,7 @@ def other_result(grids: Sequence[Grid], piles: Sequence[AnyPile], election: Elec
 def _anywhere(grids: Sequence[Grid], piles: Sequence[AnyPile], election: Election) -> Iterator[Problem]:
     for grid, contest in product(grids, election.contests):
         own = [pile for pile in piles if pile.contest == contest.id]
-        if own and sum(pile.ballots for pile in own) >= most_ballots(contest, election):
+        if own and sum(pile.ballots for pile in own) >= election.ballots_due(contest):
             yield from () if is_read(grid, piles) else by_numbers_alone(grid, own, contest, election)
             yield from () if is_read(grid, piles) else by_their_rows(grid, own, contest, election)
             yield from of_those_written_in(grid, own, election, _elsewhere(piles, contest, election))

@@ -18,7 +18,6 @@ from tally.ballots.layouts.tallies.number_labels import is_label
 from tally.ballots.layouts.tallies.tally_blocks import IN_STROKES, Block, blocks_of
 from tally.ballots.layouts.tallies.tally_cells import as_read
 from tally.ballots.layouts.tallies.team_names import is_sum
-from tally.ballots.notes.own_words import most_ballots
 from tally.ballots.remarks import Cell, Pile
 from tally.ballots.row_sums import row_sums
 from tally.ballots.tally_checks.summary import team_columns
@@ -42,7 +41,7 @@ _A_FIGURE = regex(r"(?<![\d.:：/第])(?<!\w-)\d{1,6}(?![\d.:：/%％年月日�
 def set_apart(grid: Grid, parts: Sequence[Part], piles: Sequence[Pile], election: Election) -> dict[Cell, str]:
     """Return such cells of a sheet that was read in these `parts`, unless its layout has spoken of its columns."""
     if tallied := [(pile, part.contest) for part in parts for pile in part.tallied]:
-        return _beside_figures(grid, whole=all(pile.ballots >= most_ballots(of, election) for pile, of in tallied))
+        return _beside_figures(grid, whole=all(pile.ballots >= election.ballots_due(of) for pile, of in tallied))
     told = any(problem.code == "T885" for part in parts for problem in part.problems)
     return {} if told else _beside_ballots(grid, piles)
 

@@ -13,7 +13,8 @@ from tally.ballots.answers.senders import senders_of
 from tally.ballots.bracketed import bracketed, perhaps_two
 from tally.ballots.by_hand.loose_figures import loose_figures
 from tally.ballots.by_hand.outcome import by_votes_alone
-from tally.ballots.by_hand.void import more_void, other_number
+from tally.ballots.by_hand.pile_size import other_number, short_of_its_name
+from tally.ballots.by_hand.void import more_void
 from tally.ballots.by_hand.write_in_total import write_in_total
 from tally.ballots.doubts.for_both import meant_for_both
 from tally.ballots.doubts.made_up import made_up
@@ -48,7 +49,6 @@ from tally.ballots.notes.unused_figures import unused_figures
 from tally.ballots.notes.unused_text import beside_ballots, beside_figures
 from tally.ballots.notes.void_pile import called_void
 from tally.ballots.other_tables import ballots_left_over, without_ballots
-from tally.ballots.other_team import short_of_its_name
 from tally.ballots.reading import Reading
 from tally.ballots.remarks import Pile, taken_back
 from tally.ballots.unfollowed.noted_marks import MEND_ONE_OF_THEM
@@ -196,7 +196,7 @@ def _figures(sheet: ReadSheet, piles: Sequence[Pile], reading: Reading) -> None:
     if not sheet.skip:
         told = any("张" in text for text in sheet.quoted) or any(
             (one.code, one.place, one.remedy) == ("T878", whole.place(), LOOK_FOR_THE_MISSING)
-            for one in reading.problems
+            for one in reading.problems[sheet.first_problem :]
         )
         reading.problems += () if told else other_number(whole, piles, election)
         reading.loose += loose_figures(whole, piles, election)

@@ -37,14 +37,6 @@ _MAJORITY = regex(r"(?:半数|当选线|当选票数)(?:票数?|线)?[为是即:
 _SURPLUS = regex(r"差额(?:人数)?[:：\s]*(\d{1,3})[名人]")
 _STANDING = regex(r"(?<![记长席])候选人(?:人数)?[共:：\s]*(\d{1,3})[名人]")
 _ISSUED = regex(r"(?:发出|实发|发放|分发|下发)了?(?:选票)?[:：\s]*(\d{1,6})张")
-ALONE = r"(?<!\d)(?<!\d[-－—–~～至到])"  # before a number that does not end a range
-NO_SURNAME = r"(?![^\W\d_选票已的有无党纪录全整完]{1,2}(?:\W|_|$))"  # behind 张 in a file's name: 0110张丽 has typed it
-_UP_TO = regex(
-    r"(?:票号?|编号)[:：\s]*0*1号?[-－—–~～至到]+(\d{1,6})(?![-\d])|"
-    rf"(?:(?<=\D1[-—~至])|(?<=^1[-—~至])|(?<!第){ALONE})(\d{{2,6}})张{NO_SURNAME}"
-)
-_BARE_TOTAL = regex(r"([共合总小]计:?(\d{1,9})[票人份]?)")
-IN_ALL = r"(?:^|\W|本表|以上|全部|张(?=收))((?:共|[共合总]计|共?收回)(?:选票)?:?(\d{1,9})张)"
 
 
 def called_opposed(grid: Grid, name: str, piles: Sequence[Pile]) -> Iterator[Problem]:
@@ -89,7 +81,7 @@ def other_figures(grid: Grid, election: Election) -> Iterator[Problem]:
     another majority (T878)."""
     if election.previous or election.preliminary:
         return
-    titles = _stating(grid, "选设到席发参半差额")
+    titles = stating(grid, "选设到席发参半差额")
     for said in _against_the_ballot(titles, f"{grid.file} {grid.sheet}", election.contests):
         yield _otherwise(election, grid.place(), said, say("对照选举办法，核对应选名额和候选人"))
     if not election.title and len(election.contests) == 1:
@@ -100,7 +92,7 @@ def other_figures(grid: Grid, election: Election) -> Iterator[Problem]:
         yield _otherwise(election, grid.place(), said, LOOK_FOR_THE_MISSING)
 
 
-def _stating(grid: Grid, letters: str) -> list[str]:
+def stating(grid: Grid, letters: str) -> list[str]:
     """Return a sheet's texts with some of the `letters`, written one way; of a label also the figure beside it."""
     words = [text for code in grid.texts.words if not set(text := grid.texts[code]).isdisjoint(letters)]
     texts = [*words, *grid.margins]
@@ -149,7 +141,7 @@ def other_cover(cover: Grid, election: Election) -> Iterator[Problem]:
     trial = not election.title
     for contest in election.contests:
         unstated = trial or not (contest.issued or contest.collected or election.previous or election.preliminary)
-        most = {"收回": most_ballots(contest, election), "实到": election.attendance.entitled if unstated else 0}
+        most = {"收回": election.ballots_due(contest), "实到": election.attendance.entitled if unstated else 0}
         most["发出"] = 0 if not trial and (contest.issued or contest.collected) else most["收回"]
         for label, number, where in on_cover(cover, contest, election, _COVER):
             if number > (most.get(label) or number):
@@ -171,31 +163,6 @@ def on_cover(
             for cell in cells:
                 if said := re.fullmatch(r"(\d{1,9})[张名人票]?", in_figures(cover.text(*cell).strip())):
                     yield labels[column], int(said[1]), cover.place(*cell)
-
-
-def more_in_all(grid: Grid, contests: Sequence[Contest], election: Election) -> Iterator[Problem]:
-    """Warn where a sheet of these contests speaks of more ballots than the whole count is to have (T878)."""
-    most = max(most_ballots(contest, election) for contest in contests)
-    together = sum(most_ballots(contest, election) for contest in election.contests)
-    ranges = (grid.texts[code] for code in grid.texts.words if "号" in grid.texts[code])
-    for named in (_UP_TO.search(grid.file.rpartition("/")[2]), *map(_UP_TO.search, ranges)):
-        last = int(named[1] or (named[2] if named.string in grid.file else 0)) if named else 0
-        if named and 0 < most < last != together:
-            found = say("写着“{text}”，要计的却只有{count}张", text=named[0], count=most)
-            yield warning("T878", grid.place(), found, LOOK_FOR_THE_MISSING)
-            return
-    for note in _stating(grid, "张收计"):
-        bare = _BARE_TOTAL.fullmatch(fold(note))  # a far greater one is that of the votes
-        said = re.search(IN_ALL, fold(note)) or (bare if bare and 2 * int(bare[2]) < 3 * most else None)
-        if said and 0 < most < int(said[2]) != together:
-            found = say("表里写着“{text}”，要计的却只有{count}张", text=said[1], count=most)
-            yield warning("T878", grid.place(), found, LOOK_FOR_THE_MISSING)
-            return
-
-
-def most_ballots(contest: Contest, election: Election) -> int:
-    """Return how many ballots the whole count is to have, nought where nobody has said."""
-    return contest.collected or contest.issued or election.attendance.voted or election.attendance.present or 0
 
 
 def _otherwise(election: Election, where: str, said: str, remedy: Message) -> Problem:

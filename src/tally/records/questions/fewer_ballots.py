@@ -9,12 +9,11 @@ from collections import Counter
 from collections.abc import Iterator
 from dataclasses import replace
 
-from tally.ballots.by_hand.void import MORE_THAN_ISSUED
 from tally.counting.canvass import Canvass, ContestResult, Pile
 from tally.counting.seemingly_missing import numbers_left_out, typed_by_both
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, place, warning
-from tally.domain.remedies import LOOK_FOR_THE_MISSING
+from tally.domain.remedies import LOOK_FOR_THE_MISSING, MORE_THAN_ISSUED
 from tally.folder.election import FILE
 from tally.records.questions.at_stake import concerned, decided_by, placed, votes_of
 from tally.rules.meeting import contest_quorum, election_quorum, voted

@@ -9,7 +9,7 @@ import pytest
 from openpyxl import load_workbook
 from openpyxl.styles import Font
 
-from building import a_workbook
+from building import HEADER, NAMES, a_folder, a_workbook, edit_settings
 from cli.test_every_way_in import a_town
 from cli.test_round_the_totals import BALLOTS, HEAD, PEOPLE, totals
 from cli.test_whole_tables import votes
@@ -78,3 +78,57 @@ def test_the_last_ballots_with_one_name_are_no_table_of_votes(tmp_path: Path) ->
     ballots = [*BALLOTS[:20], *([at, *"××○×××"] for at in (21, 22, 23))]
     run = tally("count", "ballots.xlsx", "--json", "--seats=4", cwd=typed(tmp_path, LISTED, a_name_a_row, ballots))
     assert votes(run) == {row[0]: row[1] for row in totals(ballots)[1:]}
+
+
+TWO_NAMES = [[2, *"○×××", "戊五", "○"], [*[""] * 5, "己六", "○"]]
+
+
+def written_below(folder: Path, rows: Rows, merged: Sequence[str], head: Sequence[str] = HEADER) -> Path:
+    """Write four ballots, of which the second takes the `rows`."""
+    edit_settings(a_folder(folder, present=4), ("writein_boxes = 1", "writein_boxes = 3"))
+    ballots = [head, [1, *"○○○×"], *rows, [3, *"○○×○"], [4, *"○×○○"]]
+    book = load_workbook(file := a_workbook(folder / "ballots.xlsx", {"党委委员": ballots}))
+    for area in merged:
+        book.worksheets[0].merge_cells(area)
+    book.save(file)
+    return folder
+
+
+@pytest.mark.parametrize("trial", [False, True])
+@pytest.mark.parametrize("box", [("另选他人1", "另选他人1符号"), ("另选他人", "符号")])
+@pytest.mark.parametrize("merged", ["A", "ABCDE"])
+def test_names_written_in_one_under_another(merged: str, box: Sequence[str], trial: bool, tmp_path: Path) -> None:
+    folder = written_below(tmp_path, TWO_NAMES, [f"{at}3:{at}4" for at in merged], ["票号", *NAMES, *box])
+    if trial:
+        (folder / "election.toml").unlink()
+    run = tally("count", "ballots.xlsx", "--json", *["--seats=3"] * trial, cwd=folder)
+    assert votes(run) == {"甲一": 4, "乙二": 2, "丙三": 2, "丁四": 2}
+    assert {who["name"]: who["approve"] for who in run.json["contests"][0]["write_ins"]} == {"戊五": 1, "己六": 1}
+    assert "己六" not in run.err + run.account
+    assert trial or tally("verify", cwd=folder).status == 0
+
+
+def test_the_name_below_uses_up_a_choice(tmp_path: Path) -> None:
+    written_below(tmp_path, [[2, *"○○××", "戊五", "○"], TWO_NAMES[1]], ["A3:A4"])
+    assert votes(tally("count", "ballots.xlsx", "--json", cwd=tmp_path)) == {"甲一": 3, "乙二": 2, "丙三": 2, "丁四": 2}
+
+
+def test_a_fault_of_the_name_below_has_its_own_address(tmp_path: Path) -> None:
+    written_below(tmp_path, [TWO_NAMES[0], [*[""] * 5, "己六", "昨天"]], ["A3:A4"])
+    assert "T339  ballots.xlsx › 党委委员 › G4" in tally("count", "ballots.xlsx", cwd=tmp_path).err
+
+
+@pytest.mark.parametrize(
+    ("rows", "merged"),
+    [
+        pytest.param([TWO_NAMES[0], ["", "○", "", "", "", "己六", "○"]], [], id="a mark too"),
+        pytest.param([TWO_NAMES[0], [*TWO_NAMES[1], "破损"]], [], id="void below"),
+        pytest.param([TWO_NAMES[0], [*[""] * 6, "×"]], [], id="a sign alone"),
+        pytest.param([[2, *"○×××"], TWO_NAMES[1]], [], id="no name above"),
+        pytest.param([TWO_NAMES[0], TWO_NAMES[1][:-1]], ["G3:G4"], id="one sign for two"),
+        pytest.param([[7, *TWO_NAMES[0][1:]], TWO_NAMES[1]], [], id="numbers skipped"),
+    ],
+)
+def test_what_else_stands_below_is_refused(rows: Rows, merged: Sequence[str], tmp_path: Path) -> None:
+    written_below(tmp_path, rows, ["A3:A4", *merged])
+    assert "T347" in tally("count", "ballots.xlsx", "--json", cwd=tmp_path).codes

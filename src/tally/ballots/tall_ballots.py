@@ -1,6 +1,7 @@
 """Ballots that take several rows under one merged 票号 (一张票占几行), put into one row each.
 
-Merging also swallows a ballot by mistake. So it must be the habit of the sheet, and no number may be skipped.
+Merging also swallows a ballot by mistake. So no number may be skipped, and it must be the habit of the sheet, or have
+been done only to make room for further names written in.
 """
 
 from __future__ import annotations
@@ -14,6 +15,7 @@ from tally.ballots.layouts.arranging import cut, turned
 from tally.ballots.layouts.layout import WITHIN, kind_of
 from tally.ballots.layouts.lists.names import headings_of_names
 from tally.ballots.layouts.long import headings_of
+from tally.ballots.written_below import boxes_filled_down, in_further_boxes
 from tally.names.normalise import name_key
 from tally.names.titles import LONGEST
 from tally.names.unlike_names import is_like_a_name
@@ -42,13 +44,13 @@ def names_gathered(grid: Grid) -> Grid:
 
 
 def one_row_each(grid: Grid) -> Grid:
-    """Return the sheet without the further rows of its ballots, if all of them are empty."""
+    """Return the sheet without the further rows of its ballots, if they hold nothing but names written in."""
     tall, further = _tall(grid)
-    if not tall or grid.codes[:, [*further]].any():
+    if not tall or (grid.codes[:, [*further]].any() and not boxes_filled_down(grid, tall)):
         return grid
     ends = {area.first_row: area.last_row for area in tall}
     merged = tuple(area for area in grid.merged if not _is_beside(area, ends))
-    sideways = turned(replace(grid, merged=merged))
+    sideways = turned(in_further_boxes(replace(grid, merged=merged), tall))
     return turned(cut(sideways, 0, sideways.rows, [row for row in range(grid.rows) if row not in further]))
 
 
@@ -59,7 +61,7 @@ def further_rows(grid: Grid) -> list[int]:
 
 def _tall(grid: Grid) -> tuple[list[Area], set[int]]:
     """Return the merged 票号 and their rows but the first; none where these show something that would be lost."""
-    tall = _merged_numbers(grid) if grid.merged[1:] and grid.codes.size <= _MOST else []
+    tall = _merged_numbers(grid) if grid.merged and grid.codes.size <= _MOST else []
     ends = {area.first_row: area.last_row for area in tall}
     further = {row for first, last in ends.items() for row in range(first + 1, min(last + 1, grid.rows))}
     reaching = (area for area in grid.merged if area.first_row in further or area.last_row in further)
@@ -68,7 +70,8 @@ def _tall(grid: Grid) -> tuple[list[Area], set[int]]:
 
 
 def _merged_numbers(grid: Grid) -> list[Area]:
-    """Return the merged cells under the only heading 票号, if most numbers have one and each is the last plus one."""
+    """Return the merged cells under the only heading 票号, if each number is the last plus one, and most have such a
+    cell or all these rows have a name written in."""
     for head in grid.rows_with(lambda text: kind_of(text) == "number", WITHIN, digits=False)[:1]:
         column, *others = (at for at, text in enumerate(grid.row_texts(head)) if kind_of(text) == "number")
         cells = enumerate(grid.column_texts(column, head + 1), head + 1)
@@ -80,9 +83,14 @@ def _merged_numbers(grid: Grid) -> list[Area]:
         }
         run_on = len({number - nth for nth, number in enumerate(numbers.values())}) == 1
         apart = sum(area.last_row - area.first_row for area in tall.values()) < grid.rows
-        if run_on and apart and not others and 2 * len(tall) > len(numbers):
-            return [*tall.values()]
+        if tall and run_on and apart and not others:
+            usual = 2 * len(tall) > len(numbers) and len(grid.merged) > 1
+            return [*tall.values()] if usual or _all_written_in(grid, [*tall.values()]) else []
     return []
+
+
+def _all_written_in(grid: Grid, tall: Sequence[Area]) -> bool:
+    return bool(boxes_filled_down(grid, tall)) and all(grid.codes[:, area.last_row].any() for area in tall)
 
 
 def _is_beside(area: Area, ends: Mapping[int, int]) -> bool:

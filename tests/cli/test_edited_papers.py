@@ -13,6 +13,8 @@ from openpyxl import load_workbook
 from building import TEN, a_whole_folder, a_workbook, ballot_rows
 from running import tally
 
+pytestmark = pytest.mark.long
+
 
 @pytest.mark.parametrize("edited", [False, True])
 def test_a_tally_sheet_corrected_in_place(edited: bool, tmp_path: Path) -> None:
@@ -134,3 +136,17 @@ def test_a_folder_of_papers_that_was_copied(first: str, edited: bool, tmp_path: 
     paper.write_bytes(theirs := paper.read_bytes() + "监票人：罗白云".encode() * edited)
     tally(*report, "../U盘", cwd=folder)
     assert [path.read_bytes() for path in tmp_path.glob("U盘/改过的文书/*")] == [theirs] * edited
+
+
+@pytest.mark.parametrize("edited", [False, True])
+def test_a_paper_edited_before_the_count(edited: bool, tmp_path: Path) -> None:
+    report = ("report", "--only", "D4", "--format", "docx", "--out", "会前")
+    tally(*report, cwd=a_whole_folder(tmp_path))
+    (paper,) = (tmp_path / "会前").glob("D4*")
+    if edited:
+        document = Document(str(paper))
+        document.add_paragraph("本办法由大会主席团解释。")
+        document.save(str(paper))
+    theirs = paper.read_bytes()
+    assert ("留在 会前/改过的文书/" in tally(*report, cwd=tmp_path).err) == edited
+    assert [path.read_bytes() for path in tmp_path.glob("会前/改过的文书/*")] == [theirs] * edited

@@ -117,7 +117,7 @@ def command(
     console.tell([*_ballots_of_several_pages(printed)])
     papers = [*(file for paper in printed for file in paper.files), *drawn]
     names, beside = [name for name, _ in papers], directory.resolve() == out_folder.resolve()
-    edited = keep_edited(names, directory) if beside else keep_edited_elsewhere(names, directory, out_folder)
+    edited = keep_edited(names, directory) if beside else keep_edited_elsewhere(dict(papers), directory, out_folder)
     write_papers(papers, directory)
     console.tell(edited)
     if beside:

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterable, Iterator
+import hashlib
+from collections.abc import Container, Iterable, Iterator, Mapping
 from contextlib import suppress
 from itertools import islice
 from pathlib import Path
@@ -32,16 +33,23 @@ def keep_edited(names: Iterable[str], folder: Path) -> list[Problem]:
     return _kept(ours, [known[name].get("sha256") for name in ours], folder, folder.absolute().parent / EDITED, EDITED)
 
 
-def keep_edited_elsewhere(names: Iterable[str], directory: Path, out: Path) -> list[Problem]:
+def keep_edited_elsewhere(papers: Mapping[str, bytes], directory: Path, out: Path) -> list[Problem]:
     """Do the same in a `directory` that `--out` names. It may be a copy of the `out` folder, or have been renamed: so
-    a paper there is the program's if it is as that was ever printed, wherever to."""
+    a paper there is the program's if it is as that was ever printed, wherever to.
+
+    Nothing notes what is printed there before the count. Such a paper is kept whenever it differs from the new one.
+    """
     printed = [(name, noted.get("sha256")) for home in (out, directory) for name, noted in known_papers(home).items()]
     with suppress(Problems):  # no journal
         printed += ((one.name, one.sha256) for one in put_out(journal.read(out)) if one.sha256)
-    ours = [name for name in names if name in dict(printed)]
-    return _kept(
-        ours, [digest for _, digest in printed], directory, directory / EDITED, (directory / EDITED).as_posix()
-    )
+    digests = {*(digest for _, digest in printed), *(hashlib.sha256(one).hexdigest() for one in papers.values())}
+    said = _kept(papers, digests, directory, directory / EDITED, (directory / EDITED).as_posix())
+    return [one if one.place in dict(printed) else _perhaps_edited(one) for one in said]
+
+
+def _perhaps_edited(kept: Problem) -> Problem:
+    found = say("这里已有一份同名的文书，与现在打印的不同；它留在 {path}", **kept.found.values)
+    return warning("T889", kept.place, found, say("在那一份里改过的，照着改新的；没有改过的，可以删去"))
 
 
 def _kept(names: Iterable[str], printed: Container[object], folder: Path, aside: Path, shown: str) -> list[Problem]:

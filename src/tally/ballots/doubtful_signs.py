@@ -9,7 +9,7 @@ from itertools import combinations
 import numpy as np
 import numpy.typing as npt
 
-from tally.ballots.foreign_signs import often
+from tally.ballots.foreign_signs import cells_of, often
 from tally.domain.election import Method
 from tally.domain.legend import FAMILIES, WORDS, Mark, fold
 from tally.domain.message import say
@@ -80,9 +80,7 @@ def doubtful_signs(
             "有{count}张票一多半候选人填的是{signs}：按现在的画法是弃权，票上画的很可能是赞成（{cells}……）",
             count=count,
             signs=ink,
-            cells=tuple(
-                grid.address(int(rows[at]), columns[who]) for at, who in np.argwhere((abstaining & mostly).T)[:3]
-            ),
+            cells=tuple(grid.address(*cell) for cell in cells_of(abstaining & mostly, rows, columns)[:3]),
         )
         remedy = say(
             "对照选票：录入员用 {signs} 代替赞成的，把这些格{mend}，真是弃权的不要动；"
@@ -234,7 +232,7 @@ def _circles_among_figures(
     found = say(
         "录的是 1、0，却有{count}格是 ○ 或字母 O，已按赞成计，多半是打错的 0：{cells}",
         count=int(np.count_nonzero(circles)),
-        cells=tuple(grid.address(int(rows[at]), columns[who]) for at, who in np.argwhere(circles.T)[:_MANY]),
+        cells=tuple(grid.address(*cell) for cell in cells_of(circles, rows, columns)[:_MANY]),
     )
     return [warning("T874", grid.place(), found, say("对照这几张选票，把这些格改成 1 或 0，重新计票"))]
 

@@ -45,7 +45,7 @@ def foreign_signs(
         or (ballots is not None and often(np.isin(ballots, rows[some])))
     ):
         return []
-    cells = [(int(rows[ballot]), columns[at]) for ballot, at in np.argwhere(foreign.T).tolist()]
+    cells = cells_of(foreign, rows, columns)
     codes = {int(grid.codes[column, row]) for row, column in cells}
     signs = tuple(sorted({fold(grid.texts[code]) for code in codes}))
     shown = tuple(grid.address(*cell) for cell in cells[:_SHOWN])
@@ -65,6 +65,15 @@ def foreign_signs(
     asked = say("是录入员用它代替的，在 election.toml 的 [input] 下写 {line}；{ruled}", line=lines, ruled=ruled)
     every = say("不是规定符号的各格：{cells}", cells=tuple(grid.address(*cell) for cell in cells[:LISTED_AT_MOST]))
     return [warning("T681", grid.place(), found, asked), *[info("T809", grid.place(), every)] * (len(cells) > _SHOWN)]
+
+
+def cells_of(
+    marked: npt.NDArray[np.bool_], rows: npt.NDArray[np.int64], columns: Sequence[int]
+) -> list[tuple[int, int]]:
+    """Return row and column of the cells `marked[candidate, ballot]` as people come upon them: ballot by ballot, and
+    from left to right, in whatever order the candidates stand on the ballot."""
+    found = np.argwhere(marked[np.argsort(columns)].T)
+    return [*zip(rows[found[:, 0]].tolist(), np.sort(columns)[found[:, 1]].tolist(), strict=True)]
 
 
 def _in_a_row(marked: npt.NDArray[np.bool_]) -> bool:

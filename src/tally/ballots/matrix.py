@@ -15,7 +15,7 @@ from tally.ballots.ballot_columns import BALLOT_COLUMNS
 from tally.ballots.ballot_numbers import check_numbers
 from tally.ballots.ballot_rows import ballot_rows, empty_rows, unmarked_rows, without_number
 from tally.ballots.doubtful_signs import doubtful_signs
-from tally.ballots.foreign_signs import foreign_beside_names, foreign_signs, often
+from tally.ballots.foreign_signs import cells_of, foreign_beside_names, foreign_signs, often
 from tally.ballots.heading_words import SIGN, WRITE_IN
 from tally.ballots.headings import Headings, read_headings
 from tally.ballots.headings_astray import ballots_above
@@ -237,9 +237,7 @@ def _marks(
     odd = marks == _UNREAD
     if not approved and often(odd.any(axis=0)) and often((marks == Mark.FOREIGN).any(axis=0)):
         odd |= marks == Mark.FOREIGN  # √ and 0 are one typist's signs, and one line settles both
-    cells = np.argwhere(odd.T)  # by ballot, then by candidate, as people look for them
     empty = any(not grid.texts[code].strip() for code in used)
-    places = [(int(rows[ballot]), headings.candidates[at]) for ballot, at in cells.tolist()]
-    unread = [(*cell, grid.text(*cell)) for cell in places]
+    unread = [(*cell, grid.text(*cell)) for cell in cells_of(odd, rows, headings.candidates)]
     said = unread_marks(grid, unread, method.legend, with_empty=empty, with_opposing=opposed, with_approving=approved)
     return marks, folded, said

@@ -152,7 +152,8 @@ def _sizes(text: str, *, a_name: bool = False) -> Iterator[tuple[str, int]]:
         return
     for size in re.finditer(_SIZE + _NO_SURNAME * a_name, bare):
         if not re.search(_NOT_ALL, re.sub("第.{1,3}?[组箱团]", "", size[1])):
-            yield size[0], int(size[2])
+            closed = "(" in size[1] and bare.startswith(")", size.end())
+            yield size[0] + ")" * closed, int(size[2])
     for numbers in re.finditer(_RANGE, bare):
         first, last = int(numbers[1]), int(numbers[2])
         of_ballots = numbers[3] or re.search("[组箱]|票号", bare) or (a_name and (first > 12 or last > 31))

@@ -6,6 +6,7 @@ may follow from a slip is said below it, so that people look at one place first.
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
@@ -58,16 +59,22 @@ def under_their_slips(canvass: Canvass, problems: Iterable[Problem]) -> list[Pro
     for result in canvass.results:
         said = _under_the_other_sign(said, result)
         own = [one for one in said if _is_a_trace(one) and is_of(one, result)]
-        leads = [one for one in own if one.code in _LEADING]
-        if not leads:
+        if (lead := _lead(own, said)) is None:
             continue
-        lead = min(leads, key=_rank)
-        if lead.code == "T880":
-            lead = next((one for one in said if _leaves_a_stretch(one) and one.place.startswith(lead.place)), lead)
         traces = [one for one in own if one is not lead and not _is_a_slip_too(one, lead, result)]
         traces += _overvotes_in(lead, result, said)
         said = [replace(one, traces=tuple(traces)) if one is lead else one for one in said if one not in traces]
     return said
+
+
+def _lead(traces: Sequence[Problem], said: Sequence[Problem]) -> Problem | None:
+    """Return the warning that tells most of a slip. Rows that nobody typed (T684) do where all else is that their pile
+    is unlike the rest (T880), or has a run (T888)."""
+    lead = min((one for one in traces if one.code in _LEADING), key=_rank, default=None)
+    if lead and lead.code != "T880":
+        return lead
+    piles = (lead.place,) if lead else tuple(f"{one.place} › " for one in traces if one.remedy == CHECK_THESE_BALLOTS)
+    return next((one for one in said if _leaves_a_stretch(one) and one.place.startswith(piles)), lead)
 
 
 def _under_the_other_sign(said: list[Problem], result: ContestResult) -> list[Problem]:
@@ -87,8 +94,8 @@ def _rank(problem: Problem) -> tuple[bool, bool, int]:
 
 def _leaves_a_stretch(problem: Problem) -> bool:
     """Whether so many rows were not typed that they make their part of the pile unlike the rest."""
-    count = problem.found.values.get("count")
-    return problem.code == "T684" and isinstance(count, int) and count >= FEW
+    rows = re.search(r"\d+", str(problem.found))  # of a counting place's warning only the words are kept
+    return problem.code == "T684" and rows is not None and int(rows[0]) >= FEW
 
 
 def _is_a_trace(problem: Problem) -> bool:

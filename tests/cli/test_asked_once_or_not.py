@@ -11,6 +11,8 @@ from building import NAMES, TEN, a_folder, a_whole_folder, a_workbook, ballot_ro
 from cli.test_sorted_in_the_middle import a_box, counted
 from running import tally
 
+pytestmark = pytest.mark.long
+
 
 @pytest.mark.parametrize("shown", ["1月6日", "6-Jan", "Jan-45", "2026/1/6", "1/6/2026"])
 def test_a_range_that_became_a_day_in_a_csv(shown: str, tmp_path: Path) -> None:

@@ -17,6 +17,8 @@ from running import Run, tally
 from tally.ballots.ballot_columns import BALLOT_COLUMNS, meanings
 from typists import settled
 
+pytestmark = pytest.mark.long
+
 # By heading: what the second of four rows holds, the ballots and the valid ones that makes, what nothing reads
 # ("" where every text means something).
 EXAMPLES = {

@@ -11,6 +11,8 @@ import pytest
 from building import a_folder, a_workbook
 from running import Run, tally
 
+pytestmark = pytest.mark.long
+
 PEOPLE = ("孙惊蛰", "周谷雨", "王小满", "何秋分", "陈大雪")
 WAYS = {"○○○○×": 44, "○○○×○": 40, "○○×○○": 6, "○×○○○": 5, "×○○○○": 5}  # 何秋分 wins the last seat by four
 Rows = list[tuple[object, ...]]

@@ -10,6 +10,8 @@ import pytest
 from building import NAMES, TEN, a_folder, a_whole_folder, a_workbook, ballot_rows
 from running import tally
 
+pytestmark = pytest.mark.long
+
 WRITTEN_IN = ("票号", *NAMES, "另选他人1", "另选他人1符号")
 
 

@@ -11,6 +11,8 @@ import pytest
 from building import NAMES, TEN, a_folder, a_workbook, ballot_rows
 from running import tally
 
+pytestmark = pytest.mark.long
+
 Rows = Sequence[Sequence[object]]
 VOTES = dict(zip(NAMES, (9, 10, 7, 3), strict=True))
 

@@ -14,6 +14,8 @@ from openpyxl.worksheet.datavalidation import DataValidation
 from building import a_folder, a_workbook
 from running import tally
 
+pytestmark = pytest.mark.long
+
 TWO = ("甲一", "乙二")
 CHOICES = Random(3).sample([(1, 0)] * 12 + [(0, 1)] * 9, 21)
 ROWS = [("票号", *TWO), *((number, *marks) for number, marks in enumerate(CHOICES, 1))]

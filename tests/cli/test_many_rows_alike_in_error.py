@@ -10,6 +10,8 @@ import pytest
 from building import a_folder, a_workbook
 from running import tally
 
+pytestmark = pytest.mark.long
+
 PEOPLE = ("孙惊蛰", "周谷雨", "王小满", "何秋分", "陈大雪")
 STRUCK = random.Random(1).sample([*["陈大雪"] * 44, *["何秋分"] * 40, *PEOPLE[:2] * 8], 100)
 

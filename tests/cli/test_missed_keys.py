@@ -11,6 +11,8 @@ from building import a_folder, a_workbook, ballot_rows
 from cli.test_sorted_in_the_middle import PEOPLE, counted
 from running import tally
 
+pytestmark = pytest.mark.long
+
 FOR_ONE, FOR_THE_OTHER = "○○○○○○○××", "○○○○○○×○×"
 ASKED = "要是少按、多按了一键"
 TEAMS, PER_FILE = ("一组", "二组", "三组"), '\n[input]\nnumbering = "per-file"\n'

@@ -9,6 +9,8 @@ import pytest
 from building import NAMES, a_workbook, ballot_rows
 from running import tally
 
+pytestmark = pytest.mark.long
+
 BALLOTS = ["○○○×", "○○×○", "○×○○", "○○○×", "×○○○", "○○×○"] * 4
 
 

@@ -13,6 +13,8 @@ from running import tally
 from tally.domain.check_code import canonical, check_code
 from voting import NAMES, an_election_folder, settle, vote
 
+pytestmark = pytest.mark.long
+
 __all__ = ["tied"]  # a fixture
 
 # What does not fit the record it follows

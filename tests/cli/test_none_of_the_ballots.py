@@ -9,6 +9,8 @@ import pytest
 from building import a_folder, a_workbook, ballot_rows
 from running import tally
 
+pytestmark = pytest.mark.long
+
 NAMES = ("王小满", "周谷雨", "马立春", "何秋分")
 BALLOTS = ["○○○×", "○○×○", "○×○○", "○○○×", "○○○×"] * 2
 

@@ -11,6 +11,8 @@ import pytest
 from building import HEADER, a_folder, a_workbook
 from running import tally
 
+pytestmark = pytest.mark.long
+
 Rows = list[tuple[object, ...]]
 
 

@@ -10,6 +10,8 @@ import pytest
 from building import a_workbook
 from running import tally
 
+pytestmark = pytest.mark.long
+
 PARTY = ("王小满", "周谷雨", "马立春", "孙惊蛰")
 DISCIPLINE = ("李清明", "何秋分", "陈大雪", "郑小暑")
 ONE = ("○○○×", "○○×○", "○○○×", "○×○○", "○○○×")

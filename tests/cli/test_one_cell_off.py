@@ -10,6 +10,8 @@ from building import a_folder, a_workbook
 from cli.test_slips_and_their_twins import HALL, NAMES, rows, said
 from running import tally
 
+pytestmark = pytest.mark.long
+
 
 @pytest.mark.parametrize("trial", [False, True])
 @pytest.mark.parametrize("slips", [1, 3])

@@ -10,6 +10,8 @@ import pytest
 from building import NAMES, TEN, a_folder, a_workbook
 from running import tally
 
+pytestmark = pytest.mark.long
+
 COLUMNS: dict[str, Callable[[int], str]] = {
     "文件名": lambda at: f"IMG_{at:04}.jpg",
     "扫描文件": lambda at: f"D:/扫描/20261120_10{at * 37:04}.TIF",

@@ -11,6 +11,8 @@ from running import Run, tally
 from tally.records.questions.overfull_box import overfull_boxes
 from tally.settings.mistyped import mended
 
+pytestmark = pytest.mark.long
+
 
 def count(folder: Path, *options: str) -> Run:
     return tally("count", "ballots.xlsx", *options, cwd=folder)

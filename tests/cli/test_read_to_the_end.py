@@ -11,6 +11,8 @@ from running import tally
 from tally.ballots.layouts.tallies.tally_blocks import blocks_of
 from tally.sheets.grid import grid_of_rows
 
+pytestmark = pytest.mark.long
+
 VOTES = {"王小满": 58, "周谷雨": 50, "马立春": 33, "何秋分": 39}
 HEAD = [("收回选票", 60, "有效票", 60, "无效票", 0), ("候选人姓名", "赞成", "不赞成", "弃权")]
 LINES = [(name, votes, 60 - votes, 0) for name, votes in VOTES.items()]

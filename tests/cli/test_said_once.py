@@ -11,6 +11,8 @@ import pytest
 from building import NAMES, TEN, a_folder, a_whole_folder, a_workbook, ballot_rows, edit_settings
 from running import tally
 
+pytestmark = pytest.mark.long
+
 HEAPS = [("票号", *NAMES, "张数", "整票无效", "备注"), (1, *"○○○×", 20, "", ""), (3, *"○○×○", 6, "有记号", "其中1张")]
 
 

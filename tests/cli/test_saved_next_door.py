@@ -17,6 +17,8 @@ from tally.sheets.small_files import MOST_BYTES, is_small
 from voting import NAMES as NINE
 from voting import an_election_folder, vote
 
+pytestmark = pytest.mark.long
+
 MENDED = ("○○×○",) * 6 + TEN[6:]
 
 

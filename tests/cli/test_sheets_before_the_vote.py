@@ -14,6 +14,8 @@ from cli.test_delegates_and_units import Rows, with_column
 from running import Run, tally
 from voting import NAMES, an_election_folder, vote
 
+pytestmark = pytest.mark.long
+
 CHECK_IN = """title = "示例镇党代会"
 date = 2026-11-20
 rules = "jiceng-2020"

@@ -9,6 +9,8 @@ import pytest
 from building import NAMES, TEN, a_folder, a_workbook, ballot_rows
 from running import tally
 
+pytestmark = pytest.mark.long
+
 
 @pytest.mark.parametrize(("remark", "ballots"), [("1-6号相同", 6), ("第11至15号同", 5), ("另有5张与此相同", 6)])
 def test_a_run_of_numbers_in_a_remark(remark: str, ballots: int, tmp_path: Path) -> None:

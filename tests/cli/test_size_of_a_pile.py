@@ -10,6 +10,8 @@ import pytest
 from building import TEN, a_folder, a_workbook, ballot_rows
 from running import tally
 
+pytestmark = pytest.mark.long
+
 
 def pile(size: int, seed: int = 1) -> list[tuple[object, ...]]:
     return [row[1:] for row in ballot_rows(Random(seed).choices(TEN, k=size))]

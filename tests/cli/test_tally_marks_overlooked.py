@@ -10,6 +10,8 @@ import pytest
 from building import NAMES, a_folder, a_workbook
 from running import tally
 
+pytestmark = pytest.mark.long
+
 TEAMS = {"一组": (38, 37, 24, 21), "二组": (36, 39, 22, 23), "三组": (37, 36, 25, 22)}
 
 

@@ -12,6 +12,8 @@ import pytest
 from building import a_folder, a_workbook
 from running import tally
 
+pytestmark = pytest.mark.long
+
 PEOPLE = ("孙惊蛰", "周谷雨", "王小满", "何秋分", "陈大雪")
 FOR_HE, FOR_CHEN = "○○○○×", "○○○×○"
 BOX = random.Random(3).sample([*[FOR_HE] * 40, *[FOR_CHEN] * 30, *["○○×○○", "○×○○○", "×○○○○"] * 10], 100)

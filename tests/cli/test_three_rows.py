@@ -10,6 +10,8 @@ import pytest
 from building import a_workbook
 from running import Run, tally
 
+pytestmark = pytest.mark.long
+
 NAMES = ("王小满", "周谷雨", "马立春")
 BALLOTS = ("○○×", "○×○", "○○△", "×○○", "○△△")
 ANSWERS = {"赞成": "○", "不赞成": "×", "弃权": "△"}

@@ -12,6 +12,8 @@ from building import NAMES, TEN, a_folder, a_workbook, ballot_rows
 from cli.test_sorted_in_the_middle import PEOPLE, a_box
 from running import tally
 
+pytestmark = pytest.mark.long
+
 HEAD, *ROWS = ballot_rows(a_box(3, 40), ("票号", *PEOPLE))
 
 

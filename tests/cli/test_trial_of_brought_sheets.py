@@ -10,6 +10,8 @@ import pytest
 from building import a_folder, a_workbook
 from running import Run, tally
 
+pytestmark = pytest.mark.long
+
 BOTH = [["票号", "王小满", "周谷雨", "马立春", "周谷雨", "李清明"], [1, *"○○×○×"], [2, *"○×○○×"]]
 SHEETS = {
     "side by side": [["", "党委委员", "", "", "纪委委员"], *BOTH],

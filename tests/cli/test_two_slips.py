@@ -12,6 +12,8 @@ import pytest
 from building import a_workbook
 from running import Run, tally
 
+pytestmark = pytest.mark.long
+
 NAMES = ("王小满", "周谷雨", "马立春", "何秋分", "陈大雪")
 MEANT = "○○○○×"
 SLIPS = {  # what is typed for it, and under 整票无效

@@ -12,6 +12,8 @@ from building import a_workbook
 from running import Run, tally
 from voting import NAMES, an_election_folder
 
+pytestmark = pytest.mark.long
+
 Rows = Sequence[Sequence[object]]
 OURS, THEIRS = NAMES[:4], NAMES[4:7]
 LISTS = ["、".join(name for at, name in enumerate(OURS) if at != cross) for cross in (3, 2, 3, 3, 1, 2, 3, 0)]

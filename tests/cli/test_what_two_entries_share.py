@@ -13,6 +13,8 @@ from building import NAMES, a_folder, a_workbook, ballot_rows
 from running import tally
 from typists import VARIED, settled
 
+pytestmark = pytest.mark.long
+
 
 @pytest.mark.parametrize(
     ("present", "marks", "answers", "asked"),

@@ -187,4 +187,5 @@ def test_a_day_in_quotes_that_could_stand_no_other_way(day: str, tmp_path: Path)
 
 @pytest.mark.parametrize("chiefs", ["罗白云、丙三", "丙三，罗白云"])
 def test_a_candidate_among_two_chief_scrutineers(chiefs: str, tmp_path: Path) -> None:
-    assert "错误 T406" in count(a_whole_folder(tmp_path, extra=f'[officers]\nchief_scrutineer = "{chiefs}"')).err
+    run = count(a_whole_folder(tmp_path, extra=f'[officers]\nchief_scrutineer = "{chiefs}"'))
+    assert "错误 T406  election.toml › officers.chief_scrutineer" in run.err

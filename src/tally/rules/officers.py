@@ -20,17 +20,19 @@ def officer_problems(book: RuleBook, officers: Officers, contests: Sequence[Cont
     """Yield a problem for each officer who stands as a candidate, and the contest he or she stands in."""
     chief = (officers.chief_scrutineer,) if officers.chief_scrutineer else ()
     roles = (
-        ("scrutineers", book.officers["scrutineers_not_candidates"].level, chief + officers.scrutineers, say("监票人")),
-        ("counters", book.officers["counters_not_candidates"].level, officers.counters, say("计票人")),
+        ("scrutineers", chief + officers.scrutineers, say("监票人")),
+        ("counters", officers.counters, say("计票人")),
     )
     standing = {candidate.key: contest for contest in contests for candidate in contest.candidates}
-    for key, level, people, role in roles:
+    for key, people, role in roles:
+        level = book.officers[f"{key}_not_candidates"].level
         for person in each_of(people):
             contest = standing.get(normalise(person).key)
             if contest is not None:
                 plenary = key == "scrutineers" and contest.kind is Kind.ZW
                 rule = book.rule_of("plenary_scrutineers" if plenary else f"{key}_not_candidates")
-                yield _problem(f"officers.{key}", rule, level, person, role, contest.office), contest.id
+                setting = "chief_scrutineer" if key == "scrutineers" and person in each_of(chief) else key
+                yield _problem(f"officers.{setting}", rule, level, person, role, contest.office), contest.id
 
 
 def each_of(people: Sequence[str]) -> tuple[str, ...]:

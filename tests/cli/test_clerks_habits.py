@@ -9,7 +9,7 @@ from openpyxl import load_workbook
 
 from building import NAMES, TEN, a_folder, a_whole_folder, a_workbook, ballot_rows
 from running import tally
-from tally.ballots.heaps.equal_ballots import several_in_remark
+from tally.ballots.heaps.heaps_in_words import several_in_remark
 
 ROWS = ballot_rows(TEN, ("票号", *NAMES))
 

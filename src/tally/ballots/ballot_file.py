@@ -17,8 +17,8 @@ from tally.ballots.columnar.column_file import read_whole
 from tally.ballots.heading_words import COVER
 from tally.ballots.heaps.equal_ballots import added_by_heaps, most_added, too_many_added
 from tally.ballots.layouts.layout import is_of
+from tally.ballots.layouts.tallies.sums_of_teams import without_sums
 from tally.ballots.layouts.tallies.tally_blocks import MOST_PILES, too_many_piles
-from tally.ballots.layouts.tallies.tally_sheet import without_sums
 from tally.ballots.layouts.tallies.team_names import is_sum, sums_up
 from tally.ballots.notes.in_names import note_in_name
 from tally.ballots.notes.unused import Unused

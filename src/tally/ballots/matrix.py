@@ -19,7 +19,8 @@ from tally.ballots.foreign_signs import cells_of, foreign_beside_names, foreign_
 from tally.ballots.heading_words import SIGN, WRITE_IN
 from tally.ballots.headings import Headings, read_headings
 from tally.ballots.headings_astray import ballots_above
-from tally.ballots.heaps.equal_ballots import row_of_each_ballot, several_in_one, with_equal_ballots
+from tally.ballots.heaps.equal_ballots import row_of_each_ballot, with_equal_ballots
+from tally.ballots.heaps.heaps_in_words import several_in_one
 from tally.ballots.heaps.repeated_signs import repeated_signs
 from tally.ballots.remarks import Pile
 from tally.ballots.seen_otherwise import seen_otherwise

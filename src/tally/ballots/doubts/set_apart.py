@@ -12,7 +12,7 @@ import numpy as np
 
 from tally.ballots.hand_spellings import are_strokes, in_figures
 from tally.ballots.heading_words import BOOKKEEPING, HEADER_WITHIN, HINTS, NEVER_READ, folded
-from tally.ballots.heaps.equal_ballots import several_in_remark
+from tally.ballots.heaps.heaps_in_words import several_in_remark
 from tally.ballots.layouts.layout import Part
 from tally.ballots.layouts.tallies.number_labels import is_label
 from tally.ballots.layouts.tallies.tally_blocks import IN_STROKES, Block, blocks_of

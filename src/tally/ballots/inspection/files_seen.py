@@ -27,7 +27,7 @@ from tally.ballots.layouts.layout import ABSTAIN, Part, Setting, is_of
 from tally.ballots.layouts.like_figures import like_figures
 from tally.ballots.layouts.lists.listed_names import ALL, EXCEPT
 from tally.ballots.layouts.office_titles import office_above
-from tally.ballots.layouts.tallies.tally_sheet import without_sums
+from tally.ballots.layouts.tallies.sums_of_teams import without_sums
 from tally.ballots.matrix import read_matrix
 from tally.ballots.other_sheets import like_ballots
 from tally.ballots.statistics import without_statistics

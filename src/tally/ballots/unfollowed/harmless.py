@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from tally.ballots.heaps.equal_ballots import several_in_remark
+from tally.ballots.heaps.heaps_in_words import several_in_remark
 from tally.ballots.remarks import (
     is_settled,
     says_blank,

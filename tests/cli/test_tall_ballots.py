@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import subprocess
+import sys
 from collections.abc import Callable, Sequence
 from pathlib import Path
 
@@ -132,3 +134,39 @@ def test_a_fault_of_the_name_below_has_its_own_address(tmp_path: Path) -> None:
 def test_what_else_stands_below_is_refused(rows: Rows, merged: Sequence[str], tmp_path: Path) -> None:
     written_below(tmp_path, rows, ["A3:A4", *merged])
     assert "T347" in tally("count", "ballots.xlsx", "--json", cwd=tmp_path).codes
+
+
+def test_the_recount_script_agrees_about_names_below(tmp_path: Path) -> None:
+    tally("count", "ballots.xlsx", cwd=written_below(tmp_path, TWO_NAMES, ["A3:A4"]))
+    script = subprocess.run([sys.executable, tmp_path / "out" / "recount.py"], capture_output=True, check=False)
+    assert script.returncode == 0, script.stdout.decode()
+
+
+def test_names_below_want_one_column_for_their_signs(tmp_path: Path) -> None:
+    written_below(tmp_path, [row[:-1] for row in TWO_NAMES], ["A3:A4"], HEADER[:6])
+    said = tally("count", "ballots.xlsx", cwd=tmp_path).err
+    assert (said.count("T682"), "加“另选他人符号”一列" in said) == (1, True)
+    written_below(tmp_path, TWO_NAMES, ["A3:A4"], [*HEADER[:6], "另选他人符号"])
+    assert votes(tally("count", "ballots.xlsx", "--json", cwd=tmp_path))["甲一"] == 4
+
+
+def test_names_below_on_a_sheet_that_repeats_its_headings(tmp_path: Path) -> None:
+    written_below(tmp_path, [*TWO_NAMES, HEADER], ["A3:A4"])
+    assert votes(tally("count", "ballots.xlsx", "--json", cwd=tmp_path))["甲一"] == 4
+
+
+def test_names_below_stay_with_the_committee_over_their_column(tmp_path: Path) -> None:
+    rows = [
+        ["", "党委委员", "", "", "", "纪委委员"],
+        ["票号", *NAMES, "子一", "丑二", "寅三", *HEADER[5:7]],
+        [1, *"○○○×○○×"],
+        [2, *"○○×○×××", "戊五", "○"],
+        [*[""] * 8, "己六", "○"],
+        [3, *"○×○○○×○"],
+    ]
+    book = load_workbook(file := a_workbook(tmp_path / "ballots.xlsx", {"选票": rows}))
+    for area in ("B1:E1", "F1:J1", "A4:A5"):
+        book.worksheets[0].merge_cells(area)
+    book.save(file)
+    contests = tally("count", "ballots.xlsx", "--seats=3,2", "--json", cwd=tmp_path).json["contests"]
+    assert [{who["name"] for who in one["write_ins"]} for one in contests] == [set(), {"戊五", "己六"}]

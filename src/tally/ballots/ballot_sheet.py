@@ -23,7 +23,9 @@ from tally.ballots.notes.own_words import cut_off, other_figures, other_key
 from tally.ballots.other_team import of_another_team
 from tally.ballots.reading import Reading
 from tally.ballots.statistics import without_statistics
+from tally.ballots.tall_ballots import said_of_names_below
 from tally.ballots.which_layout import in_usual_words, parts_of
+from tally.ballots.written_below import of_one_box
 from tally.domain.ballot import Batch, Marks
 from tally.domain.election import Contest, Election
 from tally.domain.legend import Mark
@@ -86,6 +88,7 @@ def read_sheet(
     reading.problems += [
         *_computed(grid, where, target.file),
         *noted(grid),
+        *(below := said_of_names_below(grid)),
         *of_another_team(grid, target.file.stem),
     ]
     own_words = [
@@ -108,6 +111,8 @@ def read_sheet(
 
         reading.problems[earlier:] = traced(brought, election.contests, reading.problems[earlier:])
         reading.problems[first:] = once_a_cell(reading.problems[first:])
+        if below:
+            reading.problems[first:] = map(of_one_box, reading.problems[first:])
         if is_an_export(brought):
             reading.problems[first:] = map(_of_a_form, reading.problems[first:])
         done = {pile.contest for pile in reading.piles} | skip  # the others are not to be looked for elsewhere

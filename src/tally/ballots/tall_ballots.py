@@ -16,6 +16,8 @@ from tally.ballots.layouts.layout import WITHIN, kind_of
 from tally.ballots.layouts.lists.names import headings_of_names
 from tally.ballots.layouts.long import headings_of
 from tally.ballots.written_below import boxes_filled_down, in_further_boxes
+from tally.domain.message import say
+from tally.domain.problem import Problem, info
 from tally.names.normalise import name_key
 from tally.names.titles import LONGEST
 from tally.names.unlike_names import is_like_a_name
@@ -52,6 +54,14 @@ def one_row_each(grid: Grid) -> Grid:
     merged = tuple(area for area in grid.merged if not _is_beside(area, ends))
     sideways = turned(in_further_boxes(replace(grid, merged=merged), tall))
     return turned(cut(sideways, 0, sideways.rows, [row for row in range(grid.rows) if row not in further]))
+
+
+def said_of_names_below(grid: Grid) -> list[Problem]:
+    """Say that names written in were taken from further rows (T320): the record then comes with a list of the ballots,
+    since the stand-alone recount reads a row as a ballot."""
+    tall, _ = _tall(grid)
+    found = say("票号合并了几行的，写在下面的另选他人已读作同一张票上的")
+    return [info("T320", grid.place(), found)] if tall and boxes_filled_down(grid, tall) else []
 
 
 def further_rows(grid: Grid) -> list[int]:

@@ -12,10 +12,13 @@ from tally.ballots.headings import is_write_in
 from tally.ballots.layouts.arranging import cut, headed
 from tally.ballots.layouts.layout import WITHIN
 from tally.domain.ballot import Origin
+from tally.domain.message import Message
+from tally.domain.problem import Problem
 from tally.sheets.grid import Grid
 from tally.sheets.table import Area
 
 _MOST = 20  # names on one ballot
+_PAGES = 100  # that each have the headings again
 
 
 def boxes_filled_down(grid: Grid, tall: Sequence[Area]) -> list[range]:
@@ -54,16 +57,36 @@ def in_further_boxes(grid: Grid, tall: Sequence[Area]) -> Grid:
     headings = {at: f"{WRITE_IN}1{SIGN * (at != box[0])}" for box in boxes for at in box}
     for new, (box, at, down) in enumerate(added, grid.columns):
         headings[new] = f"{WRITE_IN}{down + 1}{SIGN * (at != box[0])}"
-    wider = headed(replace(grid, codes=codes, origin=Origin(rows, stood.columns)), head, headings)
+    wider = replace(grid, codes=codes, origin=Origin(rows, stood.columns))
+    for row in np.flatnonzero((grid.codes == grid.codes[:, [head]]).all(axis=0))[:_PAGES].tolist():
+        wider = headed(wider, row, headings)
     behind = [*range(grid.columns), *(box[-1] for box, _, _ in added)]  # each contest keeps its own
-    return cut(wider, 0, wider.rows, sorted(range(wider.columns), key=behind.__getitem__))
+    order = sorted(range(wider.columns), key=behind.__getitem__)
+    ends = {behind[at]: new for new, at in enumerate(order)}
+    arranged = cut(wider, 0, wider.rows, order)
+    bands = (  # a committee's name over its columns reaches over the new ones too
+        replace(area, last_column=ends[behind[order[area.last_column]]]) if area.last_row < head else area
+        for area in arranged.merged
+    )
+    return replace(arranged, merged=tuple(bands))
+
+
+def of_one_box(problem: Problem) -> Problem:
+    """Return the want of signs beside names (T682) for those who see one box, and need one column."""
+    return replace(problem, remedy=_with_plain_heading(problem.remedy)) if problem.code == "T682" else problem
+
+
+def _with_plain_heading(said: Message) -> Message:
+    inner = {key: _with_plain_heading(one) for key, one in said.values.items() if isinstance(one, Message)}
+    return Message(said.template, {**said.values, **inner, "heading": WRITE_IN})
 
 
 def _only_boxes(grid: Grid) -> tuple[int, list[range]]:
     """Return the row of headings and the columns of each contest's box; none where some contest has two."""
     for head in grid.rows_with(is_write_in, WITHIN, digits=False)[:1]:
         headings = {at: folded(text) for at, text in enumerate(grid.row_texts(head)) if is_write_in(text)}
-        names = [at for at, text in headings.items() if text in (WRITE_IN, f"{WRITE_IN}1")]
-        boxes = [range(at, at + 1 + (headings.get(at + 1) == f"{headings[at]}{SIGN}")) for at in names]
+        bare = {at: text.replace(f"{WRITE_IN}1", WRITE_IN) for at, text in headings.items()}
+        names = [at for at, text in bare.items() if text == WRITE_IN]
+        boxes = [range(at, at + 1 + (bare.get(at + 1) == WRITE_IN + SIGN)) for at in names]
         return head, boxes if sum(map(len, boxes)) == len(headings) else []
     return 0, []

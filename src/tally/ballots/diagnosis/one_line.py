@@ -10,9 +10,7 @@ from tally.domain.legend import TRUTH_VALUES, fold
 from tally.domain.message import NOTHING, say
 from tally.domain.problem import Problem
 
-_ANOTHER_NOUGHT = say(
-    "这里的 0 与别的表里的多半不是一个意思，typed 却对各表都一样：对照选票，把这些 0 改成票上画的符号"
-)
+_ANOTHER_NOUGHT = say("这里的 0 与别的表里的未必是一个意思，typed 却对各表都一样：对照选票，把这些 0 改成票上画的符号")
 
 
 def with_one_typed_line(problems: Sequence[Problem]) -> list[Problem]:

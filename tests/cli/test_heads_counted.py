@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from pathlib import Path
 
 import pytest
@@ -52,3 +53,31 @@ def test_the_method_in_a_workbook(seats: int, codes: list[str], tmp_path: Path) 
 def test_the_list_of_another_sitting(tmp_path: Path) -> None:
     rows = [[f"冯{chr(0x5C71 + at)}", sign] for at, sign in enumerate([*"√" * 59, "请假"])]
     assert beside(tmp_path, "开幕式签到表", [["姓名", "签到"], *rows]) == []
+
+
+def signed(came: int, tick: str, others: Sequence[Sequence[str]]) -> list[list[str]]:
+    return [[f"冯{chr(0x5C71 + at)}", *cells] for at, cells in enumerate([*[[tick]] * came, *others])]
+
+
+@pytest.mark.parametrize(("came", "codes"), [(58, ["T857"]), (60, [])])
+@pytest.mark.parametrize(
+    ("tick", "absent"),
+    [("√", [""]), ("1", ["0"]), ("已签到", ["未签到"]), ("√", ["缺"]), ("√", ["/"]), ("√", ["", "病假"])],
+)
+def test_however_absence_is_noted(tick: str, absent: list[str], came: int, codes: list[str], tmp_path: Path) -> None:
+    rows = [["姓名", "签到", "备注"], *signed(came, tick, [absent] * 4), ["合计", came]]
+    assert beside(tmp_path, "签到表", rows) == codes
+
+
+def test_empty_cells_of_so_many_that_there_was_no_quorum(tmp_path: Path) -> None:
+    assert beside(tmp_path, "签到表", [["姓名", "签到"], *signed(60, "√", [[""]] * 16)]) == ["T857"]
+
+
+def test_a_list_that_was_hardly_begun(tmp_path: Path) -> None:
+    assert beside(tmp_path, "签到表", [["姓名", "签到"], *signed(20, "√", [[""]] * 40)]) == []
+
+
+@pytest.mark.parametrize(("sitting", "codes"), [("选举大会", ["T857"]), ("闭幕会议", [])])
+def test_the_sitting_of_the_vote_beside_a_fuller_one(sitting: str, codes: list[str], tmp_path: Path) -> None:
+    rows = [[*row, "√" if at < 58 else "请假"] for at, row in enumerate(signed(60, "√", []))]
+    assert beside(tmp_path, "签到表", [["姓名", "第一次会议", sitting], *rows]) == codes

@@ -11,6 +11,7 @@ from tally.ballots.heading_words import HEADER_WITHIN
 from tally.domain.legend import fold
 from tally.domain.regex import regex
 from tally.names.normalise import name_key
+from tally.names.unlike_names import is_like_a_name
 from tally.sheets.grid import Grid
 
 SIGNS_IN = "签到|到会|出席|签名|签字|参会|考勤|出勤|点名|领票"
@@ -18,14 +19,15 @@ A_COLUMN = f"(是否|本人|代表)?已?({SIGNS_IN})|(是否已?|已)(投票|发
 _SIGNS_IN = regex(f"({A_COLUMN})(人?签[名字])?(情况|状态|时间)?|到")
 _OF_A_SITTING = regex(r".*([上下]午|\d[日号]|[\d一二三]天|大会|会议|选举)\W?|\d{4}-\d\d-\d\d.*|\d{1,2}[./]\d{1,2}")
 _CAME = regex(r"[√✓✔○是1]|已?(签到?|到会?)|已[领投发][取票放]?|出席|[-/\d]{1,12}:\d\d(:\d\d)?")
-_ABSENT = regex("(因[病事公])?([请病事]假|缺席)|未到会?|[×否]")
+_ABSENT = regex("(因[病事公])?([请病事]假|缺席)|未(到会?|签到?|出席)|[×否]")
+_IN_SHORT = frozenset("0/—-缺假未")  # where nothing else can be meant
 ANOTHER_SITTING = regex("预备会|[开闭]幕|培训|报到|讨论|座谈|演练|彩排|主席团|[上下]午|第.天|第.次(全体)?会议")
 _NO_ELECTOR = regex(r"列席|特邀|旁听|无选举权|预备党员")
 
 
 def signed_in(grid: Grid) -> Iterator[tuple[int, int]]:
     """Yield for each such column how many people are ticked off, or have put their name, guests apart; and how many
-    are called absent, nought unless these are all the others. A list called so may head its columns with sittings."""
+    are absent, nought unless these are all the others. A list called so may head its columns with sittings."""
     for head in _heading_row(grid):
         named = [at for at, text in enumerate(grid.row_texts(head)) if _SIGNS_IN.fullmatch(fold(text))]
         columns = named or _sittings(grid, head)
@@ -36,11 +38,25 @@ def signed_in(grid: Grid) -> Iterator[tuple[int, int]]:
         roles = [at for at, text in enumerate(grid.row_texts(head)) if "职" not in text]  # a delegate may be a clerk
         rows = [row for row in rows if any(row) and all(row[at] != "工作人员" for at in roles)]
         for at in columns:
-            signed = [row for row in rows if row[at] and (_CAME.fullmatch(fold(row[at])) or _is_a_signature(row, at))]
+            signed = [row for row in rows if _has_signed(row, at)]
             people = {tuple(text for text in row if not text.isascii()) for row in signed}
             came = len(people if "时间" in grid.text(head, at) else signed)  # a machine notes who comes in twice
-            absent = sum(_ABSENT.fullmatch(fold(row[at])) is not None for row in rows)
-            yield from [(came, absent if came + absent == len(rows) and len(named) == 1 else 0)] if came else ()
+            of_the_vote = len(named) == 1 or (not named and "选举" in grid.text(head, at))
+            others = [row for row in rows if not _has_signed(row, at)] if of_the_vote and came == len(signed) else []
+            yield from [(came, _absent(others, at, grid.row_texts(head)))] if came else ()
+
+
+def _has_signed(row: Sequence[str], at: int) -> bool:
+    return bool(row[at] and (_CAME.fullmatch(fold(row[at])) or _is_a_signature(row, at)))
+
+
+def _absent(others: Sequence[Sequence[str]], at: int, headings: Sequence[str]) -> int:
+    """Return how many people have not signed, if all are called absent or none is. Beside one who is called so, an
+    empty cell is of somebody who forgot to sign."""
+    name = next(column for column, text in enumerate(headings) if fold(text).endswith("姓名"))
+    people = [row for row in others if is_like_a_name(name_key(row[name])) or _ABSENT.fullmatch(fold(row[at]))]
+    called = [fold(row[at]) in _IN_SHORT or any(map(_ABSENT.fullmatch, map(fold, row[at:]))) for row in people]
+    return len(people) if all(called) or not (any(called) or any(row[at].strip() for row in people)) else 0
 
 
 def _is_a_signature(row: Sequence[str], at: int) -> bool:

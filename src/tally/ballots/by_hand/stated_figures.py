@@ -64,7 +64,7 @@ class Stated:
     text: str
     whose: str = ""
     block: str = ""  # the title that stands over it, where that names an office
-    absent: int = 0  # of a sign-in list, which has no `text`: all the others, where it calls them so
+    absent: int = 0  # of a sign-in list, which has no `text`: all the others, where it leaves no doubt of them
 
 
 @frozen
@@ -198,8 +198,8 @@ def _of_the_whole(
         yield say("表里写着“{text}”，要计的是{count}张", text=one.text, count=first.ballots), RECOUNT
     fewest = min(of.ballots for of in held)
     for label in ("发出", "实到"):
-        if all(one.number < fewest and one.text for one in said if one.label == label):
-            for one in (one for one in doubted(label, [(fewest, fewest)]) if one.number < fewest):
+        if all(one.number < fewest for one in said if one.label == label):
+            for one in (one for one in doubted(label, [(fewest, fewest)]) if one.text and one.number < fewest):
                 yield say("表里写着“{text}”，要计的是{count}张", text=one.text, count=fewest), MORE_THAN_ISSUED
     entitled = [one for one in said if one.label == "应到"]
     if entitled and all(are_too_many_entitled(one.number, present, election) for one in entitled):

@@ -65,3 +65,20 @@ def test_marks_noted_below_a_list_of_people_are_quoted(tmp_path: Path) -> None:
     listed = [("序号", "姓名", "签到"), *((at, name, "○") for at, name in enumerate(PEOPLE, 1))]
     account = counted(tmp_path, PEOPLE, {"签到表": [*listed, (), (31, "吴丽华", "×"), (11, "丁", "×")]}).account
     assert ("11 丁 ×" in account, "吴丽华" in account) == (True, False)
+
+
+@pytest.mark.parametrize(
+    ("last", "asked"), [("7号", True), ("第7号", True), ("07号", True), ("７", True), ("31号", False)]
+)
+def test_a_card_written_in_another_way(last: str, asked: bool, tmp_path: Path) -> None:
+    cards = [f"{number}号" if number % 4 == 0 else number for number in range(1, 31)]
+    assert ("与别的行相同" in counted(tmp_path, [*cards, last], heading="代表证号").err) == asked
+
+
+@pytest.mark.parametrize(
+    ("last", "asked"),
+    [("赵志强（东村）", True), ("赵志强 13800000000", True), ("赵建国", True), ("赵建国（东村）", False)],
+)
+def test_a_name_with_and_without_more(last: str, asked: bool, tmp_path: Path) -> None:
+    people = [name + "（西村）" * (at % 4 == 0) for at, name in enumerate(PEOPLE)]
+    assert ("与别的行相同" in counted(tmp_path, [*people, last], heading="您的姓名").err) == asked

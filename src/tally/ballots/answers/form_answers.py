@@ -19,6 +19,7 @@ from tally.ballots.answers.senders import (
     of_nobody,
     own_codes,
     unnamed_among_named,
+    without_additions,
 )
 from tally.ballots.answers.unfinished import never_handed_in
 from tally.ballots.form_headings import NUMBERED, noted_columns
@@ -175,7 +176,8 @@ def _of_one_account(grid: Grid) -> Iterator[Problem]:
 
     The rows are named, never the account: the ballot is secret.
     """
-    for column, who in chain(accounts(grid), own_codes(grid)):
+    for column, written in chain(accounts(grid), own_codes(grid)):
+        who = without_additions(written)
         times = Counter(who.values())
         if again := tuple(grid.address(row) for row, text in who.items() if times[text] > 1):
             found = say("有{count}行的提交者与别的行相同，都已计入：{rows}", count=len(again), rows=again[:_NAMED])

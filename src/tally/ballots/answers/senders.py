@@ -44,12 +44,16 @@ _AN_ID = regex(  # headings
     r"[帐账]号|(用户|设备)标识|设备[号码]|(qq|钉钉|企业微信)号?$|(union|open|user|u|用户|钉钉|设备)id$"
 )
 _A_CODE = regex(r"(?a)(?=.*\d)(?!\d{1,4}[-/.]\d+\b)[\w@.+=-]{4,64}")  # no day, fraction or network address
-_PADDING = regex(r"^(\(?\+?86\)?-?(?=1\d{10}$)|0+(?=\d+$))")  # 007 is 7, with or without the country's code
+# 007 and 第7号 are 7; a telephone is one with or without the country's code.
+_PADDING = regex(r"^(\(?\+?86\)?-?(?=1\d{10}$)|第?0*(?=\d+号?$))|(?<=\d)号$")
+_ADDED = regex(r"(?<=\w\w)\W*([(（][^()（）]{1,30}[)）]|(?<!\d)1\d{10})$")  # to a name: a village, a telephone
+_NARROW = str.maketrans("０１２３４５６７８９", "0123456789")
 _A_CARD = regex(r"(\D{0,4})\d{1,6}")
 _A_SEAT = regex(r"第?\d+排\d+[座号]?")
 _FREE = regex("来源详情|自定义|附加参数")  # headings: the link that was sent to somebody may fill these
 _NO_CODES = regex("委|选|赞成|同意|反对|弃权|年|月|日|时|time|分|ip|[编序]号|渠道")  # headings
 _MANY, _AGAIN = 10, 3  # answers; how often one person may have sent them
+_LONGEST = 64  # characters of a sender
 _A_NAME = 4  # characters; a list of those who were ticked has more
 _TO_THE_SECOND, _IN_A_ROW = r"\d:\d\d:(?!00)\d\d", 3
 
@@ -109,9 +113,19 @@ def _are_names(texts: Collection[str]) -> bool:
 
 
 def _senders(grid: Grid, column: int) -> dict[int, str]:
-    texts = ("".join(text.split()) for text in grid.column_texts(column, 1))
+    texts = ("".join(text.split()).translate(_NARROW) for text in grid.column_texts(column, 1))
     bare = enumerate((text.upper() if text[-1:].isdecimal() else text for text in texts), 1)  # d003 is D003
     return {row: _PADDING.sub("", text) for row, text in bare if not re.search(_NOBODY, text)}
+
+
+def without_additions(who: Mapping[int, str]) -> dict[int, str]:
+    """Return senders by row; one who added a village or a telephone to a name that also stands alone, as that name.
+
+    >>> [*without_additions(dict(enumerate(("吴建国", "吴建国（东村）", "王芳（东村）", "王芳（西村）")))).values()]
+    ['吴建国', '吴建国', '王芳（东村）', '王芳（西村）']
+    """
+    known = {*who.values()}
+    return {row: bare if (bare := _ADDED.sub("", text[:_LONGEST])) in known else text for row, text in who.items()}
 
 
 def _all_came_again(grid: Grid, who: Mapping[int, str], noted: Sequence[int]) -> bool:

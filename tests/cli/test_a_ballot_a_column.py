@@ -9,6 +9,8 @@ import pytest
 from building import NAMES, TEN, a_folder, a_workbook
 from running import tally
 
+pytestmark = pytest.mark.long
+
 
 def approvals(folder: Path) -> list[int]:
     run = tally("count", "ballots.xlsx", "--json", cwd=folder)

@@ -11,6 +11,8 @@ from building import NAMES, TEN, a_folder, a_whole_folder, a_workbook, ballot_ro
 from running import tally
 from tally.ballots.heaps.heaps_in_words import several_in_remark
 
+pytestmark = pytest.mark.long
+
 ROWS = ballot_rows(TEN, ("票号", *NAMES))
 
 

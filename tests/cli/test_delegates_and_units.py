@@ -11,6 +11,8 @@ from building import a_workbook
 from running import Run, tally
 from voting import NAMES
 
+pytestmark = pytest.mark.long
+
 Rows = Sequence[Sequence[object]]
 SETTINGS = """title = "示例镇党代会代表选举"
 unit = "示例镇"

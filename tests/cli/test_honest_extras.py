@@ -10,6 +10,8 @@ from openpyxl import load_workbook
 from building import NAMES, a_folder, a_workbook, edit_settings
 from running import tally
 
+pytestmark = pytest.mark.long
+
 BALLOTS = ["○○○×", "○○×○", "○○○_", "○×○○", "○○○×", "×○○○", "○○_○", "○○○×", "○○○×", "○○×○"]
 ROWS = [(at, *(mark.strip("_") for mark in marks)) for at, marks in enumerate(BALLOTS, start=1)]
 

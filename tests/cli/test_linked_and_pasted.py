@@ -12,6 +12,8 @@ from openpyxl import load_workbook
 from building import NAMES, a_folder, a_workbook, edit_settings
 from running import tally
 
+pytestmark = pytest.mark.long
+
 BALLOTS = ["○○○×", "○○×○", "○○○_", "○×○○", "○○○×", "×○○○", "○○_○", "○○○×", "○○○×", "○○×○"]
 
 

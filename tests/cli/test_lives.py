@@ -10,6 +10,8 @@ from building import NAMES, a_whole_folder, a_workbook
 from running import tally
 from tally.records.beside.lives import last_event
 
+pytestmark = pytest.mark.long
+
 
 @pytest.mark.parametrize(
     ("life", "words"),

@@ -10,6 +10,8 @@ from building import a_workbook
 from running import tally
 from voting import NAMES, an_election_folder
 
+pytestmark = pytest.mark.long
+
 UNITS, SEXES = ("党政办", "财政所", "东湾村", "西岭村"), "男男女男"
 MARKS = ["○○○×", "○○×○", "○×○○", "○○○×", "○○×○", "×○○○", "○○○×", "○○○×", "○○×○", "○○○×"]
 

@@ -9,6 +9,8 @@ import pytest
 from building import NAMES, a_folder, a_workbook
 from running import tally
 
+pytestmark = pytest.mark.long
+
 
 @pytest.mark.parametrize(
     ("void", "remark", "asked"),

@@ -9,6 +9,8 @@ import pytest
 from building import a_folder, a_workbook
 from running import tally
 
+pytestmark = pytest.mark.long
+
 PEOPLE = ("孙惊蛰", "周谷雨", "王小满", "何秋分")
 
 

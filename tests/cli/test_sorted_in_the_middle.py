@@ -13,6 +13,8 @@ from running import Run, tally
 from tally.counting.twice.pasted_twice import Pasted
 from tally.counting.twice.sorted_stretch import sorted_anywhere
 
+pytestmark = pytest.mark.long
+
 PEOPLE = ("王小满", "周谷雨", "马立春", "孙惊蛰", "白寒露", "李清明", "何秋分", "陈大雪", "郑小暑")
 
 

@@ -10,6 +10,8 @@ import pytest
 from building import NAMES, a_folder, a_workbook, ballot_rows, edit_settings
 from running import Run, tally
 
+pytestmark = pytest.mark.long
+
 
 def a_state_folder(path: Path, head: str, contest: str, names: Sequence[str], ballots: Sequence[str]) -> Path:
     folder = a_folder(path, names=names)

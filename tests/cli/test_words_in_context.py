@@ -13,6 +13,8 @@ from running import tally
 from tally.ballots.layouts.lists.asked_for import asked_for
 from tally.folder.probation import lasting
 
+pytestmark = pytest.mark.long
+
 
 @pytest.mark.parametrize(
     ("question", "asks"),

@@ -12,6 +12,8 @@ from running import tally
 from trust.same_traces import OTHERS, PEOPLE, SECOND, TABLES, VOTES, Rows, table
 from trust.test_same_traces import warned, with_column
 
+pytestmark = pytest.mark.long
+
 HEAD, *ANSWERS = ([*row[1:], f"甲{at}" if at else "提交者"] for at, row in enumerate(TABLES["form, names"]))
 ON_PAPER = "、".join(PEOPLE[:3])
 

@@ -22,6 +22,8 @@ from tally.domain.problem import Severity
 from tally.sheets.paths import SheetPath
 from tally.sheets.workbook import open_workbook
 
+pytestmark = pytest.mark.long
+
 Rows = Sequence[Sequence[object]]
 
 

@@ -13,6 +13,8 @@ from refuse.test_beside_the_marks import read, told
 from refuse.test_hand_results import codes
 from running import tally
 
+pytestmark = pytest.mark.long
+
 HARMLESS = ("女", "回族", "财政所", "党委副书记", "应急办", "1975.03", "大", "新提名")
 TELLING = ("划去", "误录", "未选", "打叉", "不参选", "已故", "撤", "调县农业局", "录入员误录", "女，删除")
 NOTES = [*((note, False) for note in HARMLESS), *((note, True) for note in TELLING)]

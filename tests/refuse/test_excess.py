@@ -9,6 +9,8 @@ import pytest
 from building import NAMES, a_folder, a_workbook
 from running import tally
 
+pytestmark = pytest.mark.long
+
 SETTINGS = {
     "brackets": "a = " + "[" * 5000,
     "digits": "a = " + "9" * 5000,

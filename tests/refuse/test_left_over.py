@@ -12,6 +12,8 @@ from building import a_folder, a_workbook, ballot_rows
 from running import tally
 from tally.counting.twice.left_over import in_same_rows
 
+pytestmark = pytest.mark.long
+
 VOID, WRITTEN = ("", "", "有记号"), ("钱夏至", "○")
 
 

@@ -13,6 +13,8 @@ import pytest
 from building import NAMES, TEN, a_folder, a_workbook, ballot_rows
 from running import tally
 
+pytestmark = pytest.mark.long
+
 ROWS = ballot_rows(TEN, ("票号", *NAMES))
 
 

@@ -15,6 +15,8 @@ from refuse.layouts import matrix
 from refuse.test_beside_the_marks import read, told
 from running import tally
 
+pytestmark = pytest.mark.long
+
 POINTING = "2号票不要 第3张是样票 第二号票作废 1、2作废 第3行有误 乙二已调离 本表尚未录完 流动票箱的票未录入 旧版，勿用"
 ORDINARY = (
     "1-4号由罗白云录入 11月20号上午录入 2号票箱的选票 3号票已更正 当选：甲一、乙二 涂改的选票无效 第1张，共2张 "
@@ -41,7 +43,6 @@ def test_a_remark_that_a_void_ballot_does_not_explain(remark: str, codes: list[s
     assert told(read(tmp_path, ballot_rows([*TEN, [*"○○○○___", remark]]))) == codes
 
 
-@pytest.mark.long
 @needs_office
 @pytest.mark.parametrize("kind", ["xls", "ods"])
 def test_footers_and_picked_rows_as_an_office_program_saves_them(kind: str, tmp_path: Path) -> None:

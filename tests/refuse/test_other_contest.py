@@ -14,6 +14,8 @@ from running import tally
 from tally.counting.twice.other_contest import same_rows
 from tally.domain.ballot import Marks
 
+pytestmark = pytest.mark.long
+
 COMMITTEE = ("马立春", "王小满", "白露", "孙惊蛰", "李清明", "何秋分", "陈大雪", "周谷雨", "郑小暑")
 DISCIPLINE = ("冯芒种", "朱霜降", "许冬至", "杨寒露", "吴处暑", "赵立夏")
 

@@ -10,6 +10,8 @@ from refuse.layouts import LAYOUTS
 from refuse.test_one_slip import put, said
 from running import tally
 
+pytestmark = pytest.mark.long
+
 NAMES = ("甲一", "乙二", "丙三", "丁四")
 BALLOTS = [[1, "甲一、乙二", "丁四"], [2, "甲一、乙二", "丙三"], [3, "甲一、丙三", "丁四"], [4, "乙二、丙三", "甲一"]]
 

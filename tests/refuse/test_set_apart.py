@@ -12,6 +12,8 @@ from refuse.test_beside_the_marks import EVERY, beside, read, ticks, told
 from refuse.test_hand_results import codes
 from running import tally
 
+pytestmark = pytest.mark.long
+
 RULINGS = ("选票类别", "票号", "列", "认定为", "裁定人", "理由")
 VOIDED = ("党委委员", 3, "", "无效", "罗白云", "有记号")
 

@@ -14,6 +14,8 @@ from refuse.test_set_apart import RULINGS, VOIDED
 from refuse.test_sheets_people_bring import TWO, approvals, counted, refused
 from running import tally
 
+pytestmark = pytest.mark.long
+
 Rows = list[list[object]]
 
 

@@ -11,6 +11,8 @@ import pytest
 from building import a_folder, a_workbook, ballot_rows
 from running import tally
 
+pytestmark = pytest.mark.long
+
 NAMES = ("甲一", "乙二", "丙三", "丁四", "戊五", "己六", "庚七")
 HEADER = ("票号", *NAMES, "整票无效")
 

@@ -14,6 +14,8 @@ from tally.records import journal
 from trust.test_corrections import TEN, numbered
 from trust.test_later_votes import answer
 
+pytestmark = pytest.mark.long
+
 Lines = list[journal.Line]
 RULING = (
     '[[ruling]]\ncontest = "committee"\nballot = "1"\ncolumn = ""\nread_as = "void"\nreason = "有记号"\nby = "罗白云"\n'

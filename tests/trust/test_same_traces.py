@@ -17,6 +17,8 @@ from tally.domain.problem import Severity
 from tally.sheets.paths import SheetPath
 from trust.same_traces import LAYOUTS, PEOPLE, SOME, TABLES, VOTES, Rows, an_election, book_of, wrongly_read
 
+pytestmark = pytest.mark.long
+
 
 @pytest.fixture(scope="module")
 def election(tmp_path_factory: pytest.TempPathFactory) -> Election:

@@ -11,8 +11,9 @@ from trust.same_traces import PEOPLE, VOTES, an_election
 from trust.test_same_traces import tried
 from trust.two_tables import LAYOUTS, SUMS, ballots, together, verdict, verdicts
 
+pytestmark = pytest.mark.long
 
-@pytest.mark.long
+
 @pytest.mark.parametrize("layout", LAYOUTS)
 def test_no_table_is_passed_over(layout: str, tmp_path: Path) -> None:
     assert [found for found in verdicts(an_election(tmp_path), layout) if "WRONG" in found] == []

@@ -18,6 +18,7 @@ from tally.sheets.grid import Grid
 from tally.sheets.table import Area
 
 _MOST = 20  # names on one ballot
+_CONTESTS = 8  # side by side
 _PAGES = 100  # that each have the headings again
 
 
@@ -44,27 +45,34 @@ def in_further_boxes(grid: Grid, tall: Sequence[Area]) -> Grid:
     """Return the sheet with those names, and their signs, also in new boxes of their ballots' first rows."""
     if not (boxes := boxes_filled_down(grid, tall)):
         return grid
-    head, names = _only_boxes(grid)[0], max(area.last_row - area.first_row for area in tall)
-    added = [(box, at, down) for box in boxes for down in range(1, names + 1) for at in box]
-    sources = [*range(grid.columns), *(at for _, at, _ in added)]
-    codes = np.pad(grid.codes, ((0, len(added)), (0, 0)))
-    stood = cut(grid, 0, grid.rows, sources).origin
-    assert stood is not None
-    rows = np.broadcast_to(stood.rows, codes.shape).copy()
-    for new, (_, at, down) in enumerate(added, grid.columns):
-        firsts = np.array([area.first_row for area in tall if area.first_row + down <= area.last_row])
-        codes[new, firsts], rows[new, firsts] = codes[at, firsts + down], rows[at, firsts + down]
-    headings = {at: f"{WRITE_IN}1{SIGN * (at != box[0])}" for box in boxes for at in box}
-    for new, (box, at, down) in enumerate(added, grid.columns):
-        headings[new] = f"{WRITE_IN}{down + 1}{SIGN * (at != box[0])}"
-    wider = replace(grid, codes=codes, origin=Origin(rows, stood.columns))
+    head, depth = _only_boxes(grid)[0], max(area.last_row - area.first_row for area in tall)
+    added = [(box, at, down) for box in boxes for down in range(1, depth + 1) for at in box]
+    wider = _with_cells_from_below(grid, tall, [(at, down) for _, at, down in added])
+    columns = {at: (box, at, 0) for box in boxes for at in box} | dict(enumerate(added, grid.columns))
+    headings = {new: f"{WRITE_IN}{down + 1}{SIGN * (at != box[0])}" for new, (box, at, down) in columns.items()}
     for row in np.flatnonzero((grid.codes == grid.codes[:, [head]]).all(axis=0))[:_PAGES].tolist():
         wider = headed(wider, row, headings)
-    behind = [*range(grid.columns), *(box[-1] for box, _, _ in added)]  # each contest keeps its own
-    order = sorted(range(wider.columns), key=behind.__getitem__)
+    return _each_behind(wider, [*range(grid.columns), *(box[-1] for box, _, _ in added)], head)
+
+
+def _with_cells_from_below(grid: Grid, tall: Sequence[Area], added: Sequence[tuple[int, int]]) -> Grid:
+    """Add columns that hold, in the first row of each 票号, its cell of some column so many rows further down."""
+    codes = np.pad(grid.codes, ((0, len(added)), (0, 0)))
+    stood = cut(grid, 0, grid.rows, [*range(grid.columns), *(at for at, _ in added)]).origin
+    assert stood is not None
+    rows = np.broadcast_to(stood.rows, codes.shape).copy()
+    for new, (at, down) in enumerate(added, grid.columns):
+        firsts = np.array([area.first_row for area in tall if area.first_row + down <= area.last_row])
+        codes[new, firsts], rows[new, firsts] = codes[at, firsts + down], rows[at, firsts + down]
+    return replace(grid, codes=codes, origin=Origin(rows, stood.columns))
+
+
+def _each_behind(grid: Grid, behind: Sequence[int], head: int) -> Grid:
+    """Move each column `behind` another; a committee's name merged above the headings then reaches over it too."""
+    order = sorted(range(grid.columns), key=behind.__getitem__)
     ends = {behind[at]: new for new, at in enumerate(order)}
-    arranged = cut(wider, 0, wider.rows, order)
-    bands = (  # a committee's name over its columns reaches over the new ones too
+    arranged = cut(grid, 0, grid.rows, order)
+    bands = (
         replace(area, last_column=ends[behind[order[area.last_column]]]) if area.last_row < head else area
         for area in arranged.merged
     )
@@ -88,5 +96,5 @@ def _only_boxes(grid: Grid) -> tuple[int, list[range]]:
         bare = {at: text.replace(f"{WRITE_IN}1", WRITE_IN) for at, text in headings.items()}
         names = [at for at, text in bare.items() if text == WRITE_IN]
         boxes = [range(at, at + 1 + (bare.get(at + 1) == WRITE_IN + SIGN)) for at in names]
-        return head, boxes if sum(map(len, boxes)) == len(headings) else []
+        return head, boxes if sum(map(len, boxes)) == len(headings) and len(boxes) <= _CONTESTS else []
     return 0, []

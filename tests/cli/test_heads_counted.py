@@ -81,3 +81,13 @@ def test_a_list_that_was_hardly_begun(tmp_path: Path) -> None:
 def test_the_sitting_of_the_vote_beside_a_fuller_one(sitting: str, codes: list[str], tmp_path: Path) -> None:
     rows = [[*row, "√" if at < 58 else "请假"] for at, row in enumerate(signed(60, "√", []))]
     assert beside(tmp_path, "签到表", [["姓名", "第一次会议", sitting], *rows]) == codes
+
+
+@pytest.mark.parametrize(("name", "codes"), [("签名表", ["T857"]), ("误工补贴发放表", []), ("会议材料领取表", [])])
+def test_people_sign_for_other_things_too(name: str, codes: list[str], tmp_path: Path) -> None:
+    assert beside(tmp_path, name, [["姓名", "签名"], *signed(58, "√", [[""]] * 4)]) == codes
+
+
+def test_headings_that_stand_again_are_nobody(tmp_path: Path) -> None:
+    head, people = ["姓名", "签到"], signed(58, "√", [[""]] * 4)
+    assert beside(tmp_path, "签到表", [head, *people[:20], head, *people[20:40], head, *people[40:]]) == ["T857"]

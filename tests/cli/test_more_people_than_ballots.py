@@ -27,7 +27,14 @@ def test_however_many_more_signed_in(people: int, tmp_path: Path) -> None:
 
 @pytest.mark.parametrize(
     ("heading", "tick"),
-    [("领票", "已领"), ("本人签名", "√"), ("是否投票", "是"), ("已发票", "√"), ("是否领取", "已领取")],
+    [
+        ("领票", "已领"),
+        ("本人签名", "√"),
+        ("是否投票", "是"),
+        ("已发票", "√"),
+        ("是否领取", "已领取"),
+        ("签到", "补签"),
+    ],
 )
 def test_however_the_list_is_headed(heading: str, tick: str, tmp_path: Path) -> None:
     assert ("T857" in said(tmp_path, heading, tick, 29), "T857" in said(tmp_path, heading, tick, 24)) == (True, False)

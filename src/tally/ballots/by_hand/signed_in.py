@@ -18,10 +18,11 @@ SIGNS_IN = "签到|到会|出席|签名|签字|参会|考勤|出勤|点名|领�
 A_COLUMN = f"(是否|本人|代表)?已?({SIGNS_IN})|(是否已?|已)(投票|发票|领取)"  # how its heading begins
 _SIGNS_IN = regex(f"({A_COLUMN})(人?签[名字])?(情况|状态|时间)?|到")
 _OF_A_SITTING = regex(r".*([上下]午|\d[日号]|[\d一二三]天|大会|会议|选举)\W?|\d{4}-\d\d-\d\d.*|\d{1,2}[./]\d{1,2}")
-_CAME = regex(r"[√✓✔○是1]|已?(签到?|到会?)|已[领投发][取票放]?|出席|[-/\d]{1,12}:\d\d(:\d\d)?")
+_CAME = regex(r"[√✓✔○是1]|已?(签到?|到会?)|已[领投发][取票放]?|出席|迟到|晚到|补签到?|[-/\d]{1,12}:\d\d(:\d\d)?")
 _ABSENT = regex("(因[病事公])?([请病事]假|缺席)|未(到会?|签到?|出席)|[×否]")
 _IN_SHORT = frozenset("0/—-缺假未")  # where nothing else can be meant
 ANOTHER_SITTING = regex("预备会|[开闭]幕|培训|报到|讨论|座谈|演练|彩排|主席团|[上下]午|第.天|第.次(全体)?会议")
+OF_SOMETHING_ELSE = regex("预备会|培训|补[贴助]|误工|[材资]料|用餐")  # people sign for these too
 _NO_ELECTOR = regex(r"列席|特邀|旁听|无选举权|预备党员")
 
 
@@ -37,6 +38,7 @@ def signed_in(grid: Grid) -> Iterator[tuple[int, int]]:
         ]
         roles = [at for at, text in enumerate(grid.row_texts(head)) if "职" not in text]  # a delegate may be a clerk
         rows = [row for row in rows if any(row) and all(row[at] != "工作人员" for at in roles)]
+        rows = [row for row in rows if row != grid.row_texts(head)]  # each delegation may have the headings again
         for at in columns:
             signed = [row for row in rows if _has_signed(row, at)]
             people = {tuple(text for text in row if not text.isascii()) for row in signed}

@@ -23,7 +23,7 @@ from tally.ballots.by_hand.other_present import (
     others_pass,
 )
 from tally.ballots.by_hand.results import REMEDY, all_approvals, is_read, surely_void
-from tally.ballots.by_hand.signed_in import ANOTHER_SITTING, signed_in
+from tally.ballots.by_hand.signed_in import ANOTHER_SITTING, OF_SOMETHING_ELSE, signed_in
 from tally.ballots.by_hand.void import perhaps_void
 from tally.ballots.heading_words import HEADER_WITHIN
 from tally.ballots.layouts.layout import kind_of
@@ -239,7 +239,7 @@ def _stated(grid: Grid, election: Election) -> Iterator[Stated]:
         found = (one if _offices(one.whose, election) else replace(one, block=block) for one in found)
         # A candidate has void votes of their own.
         yield from (one for one in found if not _EARLIER.search(one.whose) and not any(n in one.whose for n in names))
-    for came, absent in () if "预备会" in title_of(grid) else signed_in(grid):
+    for came, absent in () if OF_SOMETHING_ELSE.search(title_of(grid)) else signed_in(grid):
         yield Stated("实到", came, "", absent=0 if ANOTHER_SITTING.search(title_of(grid)) else absent)
 
 

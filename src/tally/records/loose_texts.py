@@ -37,6 +37,7 @@ _RULED_ANEW = regex(
 )
 _OF_A_COUNT = regex("[当落]选|票箱|[唱得选]票(?![人员])|复[核点]|问题|补[投计充]|调整|变更")
 _AFTERWARDS = regex(r"\d号?(选?票)?(作废|无效|不[算计]|有记号)|[录填抄][反错串]|[漏少多][录计]")  # no method says so
+_LISTED_AS_VOID = regex(r"\d([\d、,，]*\d)?(整?票?(作废|无效)|废票|有记号|撕毁|破损)+\W*")
 _EARLIER = regex("推荐|预选|测评|上[届次]")  # the same people had other votes there
 
 
@@ -76,8 +77,11 @@ def _corrects_by_number(line: str) -> bool:
 
     >>> [*map(_corrects_by_number, ("7、27号何陈录反了", "3号箱在二楼", "录反了的要重录"))]
     [True, False, False]
+    >>> [*map(_corrects_by_number, ("5有记号无效", "5、9作废", "1、无效票的认定"))]  # rows of a table, without spaces
+    [True, True, False]
     """
-    return re.search(r"\d号(?![文箱楼桌])", line[:200]) is not None and weight(line) == UNDOES
+    numbered = re.search(r"\d号(?![文箱楼桌])", line[:200]) is not None and weight(line) == UNDOES
+    return numbered or _LISTED_AS_VOID.fullmatch(line[:200]) is not None
 
 
 def on_leaving(path: Path, election: Election) -> list[str]:

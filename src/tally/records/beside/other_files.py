@@ -41,6 +41,7 @@ _NAMED = 5  # files
 _OF_BALLOTS = regex("[选张号废效疑]票|[党纪]委[票0-9]|[列行]录|票箱|\\d张")
 _OF_THE_COUNT = regex("票|更正|[当落]选")  # in a name
 _A_CORRECTION = regex("[更改订纠]正|勘误|补录|录[错反]|[差纠改]错|裁定|[废疑错]票|(无效|问题)票|号票")  # in a name
+_OF_THE_SCRUTINEERS = regex("签到|到会|清点|[监验领]票(?!人)|复核")  # in a name
 _OF_A_PART = regex(r"会场|票箱|代表团|计票[单点]|录入表|电脑\d|[\d一二三四五六七八九十甲乙丙丁A-D]小?组")
 _SIGNED = regex(r"([^\d○〇×√]{1,8})[○〇×√]")
 _SHORT = 400  # bytes; a longer text is a speech or a method
@@ -110,7 +111,7 @@ def _not_scanned(files: list[Path], record: Record, folder: Path) -> list[Path]:
 def slips_beside(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Unused]:
     """Yield the slips of paper next to a trial's files, but for those of which something was `said`. Its folder may
     be somebody's desktop, so only lines that take something back from a ballot or a candidate, and the names of files
-    that are called corrections."""
+    that are called corrections, or what those who watch over the vote write down."""
     files = {Path(pile.name.partition(" › ")[0]) for result in canvass.results for pile in result.piles}
     known = {*files, *(Path(one.place.partition(" › ")[0]) for one in (*canvass.remarks, *said))}
     people = [who.key for contest in canvass.election.contests for who in contest.candidates]
@@ -123,7 +124,9 @@ def slips_beside(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Unused]:
         if ours := ours or [text for text in texts if path.suffix == ".txt" and _gives_a_mark(text, people)]:
             known.add(path)
             yield Unused(path.as_posix(), tuple(quoted_line([text]) for text in ours), len(ours))
-    if names := tuple(discreet(path.as_posix()) for path in called_corrections(canvass) if path not in known):
+    noted = (path for path in put_by_people(Path(), homes, _KINDS | SHEETS) if _OF_THE_SCRUTINEERS.search(path.stem))
+    called = dict.fromkeys((*called_corrections(canvass), *sorted(noted)))
+    if names := tuple(discreet(path.as_posix()) for path in called if path not in known):
         yield Unused("", names, len(names), beside=True)
 
 

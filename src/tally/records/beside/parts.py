@@ -49,6 +49,16 @@ def each_team_once(parts: Iterable[Part], collected: int) -> list[Part]:
     return [*teams.values()]
 
 
+def of_numbered_teams(parts: Iterable[Part]) -> list[Part]:
+    """Return the first part of each team that has a number, of the kind that most are: a box may be several teams'."""
+    teams: dict[tuple[int, str], Part] = {}
+    for shown, pile in parts:
+        if len(named := teams_named(pile.team or pile.name)) == 1:
+            teams.setdefault(min(named), (shown, pile))
+    kinds = Counter(kind for _, kind in sorted(teams))
+    return [teams[team] for team in sorted(teams) if team[1] == kinds.most_common(1)[0][0]]
+
+
 def nearest(pile: PileCount, counted: Sequence[PileCount]) -> PileCount | None:
     """Return the pile counted that a team's figures seem to be of: it has as many ballots, and the most like votes."""
     alike = [other for other in counted if other.read == pile.read and not pile.seen]
@@ -80,9 +90,11 @@ def may_be_further(pile: PileCount, counted: Sequence[PileCount]) -> bool:
     unlike = not pile.seen or not any(other.seen for other in counted)
     quarters = 1 if any(other.summed for other in counted) else 3  # a summary has a column to hold a team against
     few = 4 * pile.read <= quarters * sum(other.read for other in counted)
-    teams, known = teams_named(pile.team or pile.name), [teams_named(other.team or other.name) for other in counted]
+    teams = teams_named(pile.team or pile.name)
+    known = [teams_named(one.team or one.name) for other in counted for one in other.teams or (other,)]
     if any(kind == "组" for _, kind in teams):
-        return unlike and all(known) and all(map(teams.isdisjoint, known))
+        of_typists = len(counted) > 1 and not any(known) and all(other.read != pile.read for other in counted)
+        return unlike and (of_typists or (all(known) and all(map(teams.isdisjoint, known))))
     return unlike and few
 
 

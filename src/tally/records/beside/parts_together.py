@@ -11,7 +11,7 @@ from tally.counting.pile_count import PileCount
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.recorded import Record
-from tally.records.beside.parts import Part, each_team_once, is_close, may_be_further, nearest
+from tally.records.beside.parts import Part, each_team_once, is_close, may_be_further, nearest, of_numbered_teams
 from tally.records.beside.recorded_count import REMEDY, RecordedCount, is_whole, total_of
 from tally.records.beside.summed_parts import against_the_sum
 
@@ -21,13 +21,30 @@ def against_the_parts(count: RecordedCount, met: Sequence[Part]) -> Iterator[Pro
     for kept in count.record.get("contests", ()):
         counted = count.counted.piles[kept["id"]] if met else ()
         parts = [(shown, pile) for shown, pile in met if pile.contest == kept["id"]]
-        # Single ballots and tally sheets may be of the same teams, and of two versions either may be the right one.
-        for seen, some in product((True, False), (parts, parts[::-1])):
-            alike = [part for part in some if part[1].seen is seen]
-            teams = each_team_once(alike, kept["ballots"]["collected"])
-            every, once = (sorted((pile for _, pile in of), key=attrgetter("name")) for of in (alike, teams))
-            contest = count.election.contest(kept["id"])
-            yield from [*_of_teams(count, kept, teams, counted)] or against_the_sum(every, once, counted, contest)
+        yield from [*_of_one_form(count, kept, parts, counted)] or _of_all_teams(count, kept, of_numbered_teams(parts))
+
+
+def _of_one_form(
+    count: RecordedCount, kept: Record, parts: Sequence[Part], counted: Sequence[PileCount]
+) -> Iterator[Problem]:
+    """Single ballots and tally sheets may be of the same teams, and of two versions either may be the right one."""
+    for seen, some in product((True, False), (parts, parts[::-1])):
+        alike = [part for part in some if part[1].seen is seen]
+        teams = each_team_once(alike, kept["ballots"]["collected"])
+        every, once = (sorted((pile for _, pile in of), key=attrgetter("name")) for of in (alike, teams))
+        contest = count.election.contest(kept["id"])
+        yield from [*_of_teams(count, kept, teams, counted)] or against_the_sum(every, once, counted, contest)
+
+
+def _of_all_teams(count: RecordedCount, kept: Record, teams: Sequence[Part]) -> Iterator[Problem]:
+    """Warn where the teams, in whichever form each counted, have more ballots than were counted, or elect others."""
+    total, files = total_of(kept, (pile for _, pile in teams)), "、".join(sorted({shown for shown, _ in teams}))
+    if teams[1:] and total.ballots > (collected := kept["ballots"]["collected"]):
+        figures = {"office": kept["office"], "teams": total.ballots, "count": collected}
+        found = say("这几个组的{office}选票共{teams}张，所计的只有{count}张：可能少算了一个组", **figures)
+        yield warning("T873", files, found, say("对照各组的表，查所计的那一份漏了哪个组；或直接计各组的表"))
+    elif len({pile.seen for _, pile in teams}) > 1 and is_whole(total, kept):
+        yield from count.elects(kept, total, files)
 
 
 def _of_teams(

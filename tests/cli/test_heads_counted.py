@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from pathlib import Path
 
 import pytest
+from docx import Document
 
 from cli.test_round_the_totals import BALLOTS, HEAD, counted, doubts
 from tally.ballots.unfollowed.routine_words import HELP
@@ -91,3 +92,12 @@ def test_people_sign_for_other_things_too(name: str, codes: list[str], tmp_path:
 def test_headings_that_stand_again_are_nobody(tmp_path: Path) -> None:
     head, people = ["姓名", "签到"], signed(58, "√", [[""]] * 4)
     assert beside(tmp_path, "签到表", [head, *people[:20], head, *people[20:40], head, *people[40:]]) == ["T857"]
+
+
+@pytest.mark.parametrize(("came", "codes"), [(58, ["T857"]), (60, [])])
+def test_a_sign_in_list_made_with_a_word_processor(came: int, codes: list[str], tmp_path: Path) -> None:
+    document, rows = Document(), [["姓名", "签到"], *signed(came, "√", [[""]] * 4)]
+    for cells, row in zip(rows, document.add_table(len(rows), 2).rows, strict=True):
+        row.cells[0].text, row.cells[1].text = cells
+    document.save(str(tmp_path / "签到表.docx"))
+    assert doubts(counted(tmp_path, {"ballots": TYPED})) == codes

@@ -1,4 +1,4 @@
-"""A summary that lacks a team, or a team's last word, while the teams' own files lie beside it."""
+"""A summary that lacks a team, or a team's last word, and what else lies beside it and says so."""
 
 from __future__ import annotations
 
@@ -87,3 +87,9 @@ def test_a_tally_sheet_beside_files_called_after_their_typists(team: str, tmp_pa
         a_workbook(tmp_path / f"{name}.xlsx", {"党委委员": sheet})
     told = tally("count", "小王.xlsx", "小李.xlsx", "--seats=3", cwd=tmp_path).err
     assert (f"T873  {team}.xlsx" in told) == (team == "三组")
+
+
+@pytest.mark.parametrize(("words", "asked"), [("不再作为候选人", True), ("不再担任监票人", False)])
+def test_a_candidate_who_leaves_for_a_reason(words: str, asked: bool, tmp_path: Path) -> None:
+    (tmp_path / "主持词.txt").write_text(f"丙三同志因工作调动，{words}。", encoding="utf-8")
+    assert ("主持词" in said(tmp_path, 汇总=rows(FIRST))) == asked

@@ -27,7 +27,7 @@ from tally.sheets.markup.archive import Archive
 from tally.sheets.paths import SheetPath
 
 _MOST_BYTES, _MOST_LETTERS = 1 << 24, 1 << 18
-_MOST_LINES = 100
+_MOST_LINES = 500  # a hall signs in on so many
 A_BALLOT_PAPER = regex(r"(?!.*(预选|旧|上届|再次|另行))(\w*委员?(选举)?)?(正式)?(选票|票样)(样式|定稿)?")  # its name
 _OTHER_PAPERS = regex(
     "[议日流]程|名[册单]|签到|主持|办法|须知|座[位次]|简[历介]|分工|讲话|致辞|[开闭]幕|新闻|简报|请示|批复|通知|工作报告|票样|样[票张]"
@@ -55,7 +55,7 @@ def need_not_be_named(path: Path) -> bool:
 
 def concerns_the_count(path: Path, election: Election) -> bool:
     """Whether a file corrects single ballots or names a candidate; one of the usual papers, with votes or as gone."""
-    text = re.sub(r"[^\S\n]", "", text_of(path))
+    text = _bare(path)
     names = _any_candidate(election)
     if _EARLIER.search(path.stem) and election.stage is Stage.FORMAL:
         return False
@@ -86,8 +86,13 @@ def _corrects_by_number(line: str) -> bool:
 
 def on_leaving(path: Path, election: Election) -> list[str]:
     """Return the clauses of a file in which a candidate is said to leave."""
-    clauses = re.split("[，。；\n]", re.sub(r"[^\S\n]", "", text_of(path)))
+    clauses = re.split("[，。；\n]", _bare(path))
     return [*filter(re.compile(_gone(_any_candidate(election))).search, clauses)]
+
+
+def _bare(path: Path) -> str:
+    """Return a file's text without spaces, and without the reason that stands between a person and their leaving."""
+    return re.sub(r"因[^，。；\n]{1,12}，(?=不再?作为|退出)", "", re.sub(r"[^\S\n]", "", text_of(path)))
 
 
 def _any_candidate(election: Election) -> str:
@@ -101,8 +106,8 @@ def _gone(names: str) -> str:
 def other_figures_in(
     path: Path, shown: str, election: Election, counted: Callable[[], Sequence[AnyPile]]
 ) -> list[Problem]:
-    """Warn where a text that is none of the usual papers has other numbers of ballots or people (T857)."""
-    if is_a_usual_paper(path):  # written beforehand, often over those of last time
+    """Warn where a text has other numbers of ballots or people (T857); of the usual papers, only a sign-in list."""
+    if is_a_usual_paper(path) and "签到" not in path.stem:  # written beforehand, often over those of last time
         return []
     lines = [line for line in text_of(path).splitlines()[:_MOST_LINES] if line.strip()]
     grid = grid_of_rows(shown, "", [line.split("\t")[:_MOST_LINES] for line in lines])

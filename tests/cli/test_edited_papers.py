@@ -16,6 +16,14 @@ from running import tally
 pytestmark = pytest.mark.long
 
 
+def with_a_line(paper: Path, line: str) -> bytes:
+    """Add a paragraph to a Word paper, and return it as it is saved."""
+    document = Document(str(paper))
+    document.add_paragraph(line)
+    document.save(str(paper))
+    return paper.read_bytes()
+
+
 @pytest.mark.parametrize("edited", [False, True])
 def test_a_tally_sheet_corrected_in_place(edited: bool, tmp_path: Path) -> None:
     report = ("report", "--only", "D10", "--format", "xlsx")
@@ -84,11 +92,7 @@ def test_a_sealing_record_filled_in_before_sealing(edited: bool, tmp_path: Path)
     tally("count", "ballots.xlsx", cwd=a_whole_folder(tmp_path))
     tally(*report, cwd=tmp_path)
     (paper,) = (tmp_path / "out").glob("D16*.docx")
-    if edited:
-        document = Document(str(paper))
-        document.add_paragraph("存放在镇党政办")
-        document.save(str(paper))
-    theirs = paper.read_bytes()
+    theirs = with_a_line(paper, "存放在镇党政办") if edited else paper.read_bytes()
     assert [tally(command, cwd=tmp_path).status for command in ("seal", "verify")] == [0, 0]
     assert tally("seal", "--reopen", "--by", "罗白云", "--reason", "补印", cwd=tmp_path).status == 0
     tally(*report, cwd=tmp_path)
@@ -143,10 +147,6 @@ def test_a_paper_edited_before_the_count(edited: bool, tmp_path: Path) -> None:
     report = ("report", "--only", "D4", "--format", "docx", "--out", "会前")
     tally(*report, cwd=a_whole_folder(tmp_path))
     (paper,) = (tmp_path / "会前").glob("D4*")
-    if edited:
-        document = Document(str(paper))
-        document.add_paragraph("本办法由大会主席团解释。")
-        document.save(str(paper))
-    theirs = paper.read_bytes()
+    theirs = with_a_line(paper, "本办法由大会主席团解释。") if edited else paper.read_bytes()
     assert ("留在 会前/改过的文书/" in tally(*report, cwd=tmp_path).err) == edited
     assert [path.read_bytes() for path in tmp_path.glob("会前/改过的文书/*")] == [theirs] * edited

@@ -211,8 +211,9 @@ def _of_the_whole(
     for one in (one for one in said if one.absent and not part and is_meant(one, fewest)):
         if one.number < fewest or are_too_many_entitled(one.number + one.absent, max(one.number, present), election):
             figures = {"came": one.number, "absent": one.absent, "count": fewest}
-            found = say("这里有{came}人签到、{absent}人未到，要计的是{count}张；照这张表，选举可能无效", **figures)
-            yield found, say("对照签了字的清点人数报告单，核对 entitled 和 present")
+            found = say("这里有{came}人签到、{absent}人没有签，要计的是{count}张；照这张表，选举可能无效", **figures)
+            remedy = say("对照签了字的清点人数报告单，核对应到（entitled）、实到（present）；只是忘了签的，不用改")
+            yield found, remedy
 
 
 def _bare(text: str) -> str:
